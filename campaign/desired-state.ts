@@ -43,6 +43,7 @@ export const OWN_SETTINGS: Texts = {
   'metrics-urls': 'none',
   'keep-proxy': 'false',
   'etcd-args': 'none',
+  'systemd-settings': 'none',
   'certificate-mode': 'per-member',
   'certificate-key': 'ecdsa-p256',
   'certificate-sans': 'none',

@@ -76,6 +76,7 @@ export const CHANGES = {
     'local-http-listener': ['true'],
     'metrics-urls': ['http://{address}:2391'],
     'keep-proxy': ['true'],
+    'systemd-settings': ['Environment=GOGC=50', 'LimitNOFILE=16384'],
   }),
   places: inputChange({
     'bin-dir': ['/opt/other/bin'],

@@ -7587,6 +7587,7 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 	const keepsAddress = nextStartValue(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(currentUnit, member);
 	const keepsUnit = !hasOutdatedRetiredUnit(desired, host) &&
 		!(0,cluster_desired/* setsEtcdArgs */.FT)(desired.etcd) &&
+		!(0,cluster_desired/* setsSystemdSettings */.US)(desired.etcd) &&
 		nextStartValue(host, 'name') === member.name &&
 		keepsAddress &&
 		nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true;
@@ -8896,8 +8897,8 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
-var make_plan = __webpack_require__(69151);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
+var make_plan = __webpack_require__(71900);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
@@ -13561,4 +13562,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

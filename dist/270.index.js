@@ -627,6 +627,7 @@ const candidateSnapshotNames = (name) => {
 /* harmony export */   K$: function() { return /* binding */ describeCluster; },
 /* harmony export */   KB: function() { return /* binding */ stayingAndLeavingMembers; },
 /* harmony export */   U7: function() { return /* binding */ withMembersReplaced; },
+/* harmony export */   US: function() { return /* binding */ setsSystemdSettings; },
 /* harmony export */   Zu: function() { return /* binding */ isInputSet; },
 /* harmony export */   aH: function() { return /* binding */ layoutOf; },
 /* harmony export */   k_: function() { return /* binding */ isAdoptedCluster; },
@@ -640,6 +641,7 @@ const candidateSnapshotNames = (name) => {
 const lastFlag = (flags, name) => flags.findLast((flag) => flag.name === name)?.value;
 const requestedFlagValues = ({ args, inherited }, flag) => (inherited ?? [{ flags: [] }]).flatMap(({ flags }) => lastFlag([...flags, ...args], flag) ?? []);
 const setsEtcdArgs = ({ args, clearsArgs, areArgsRetained }) => clearsArgs === true || (args.length > 0 && !areArgsRetained);
+const setsSystemdSettings = ({ systemdSettings, areSystemdSettingsRetained }) => systemdSettings !== undefined && !areSystemdSettingsRetained;
 const DEFAULT_KEEP = 5;
 const RETAINED_INPUTS = [
 	'bin-dir',
@@ -2540,9 +2542,12 @@ var inputs_used = __webpack_require__(18815);
 var command_line_arguments = __webpack_require__(31842);
 // EXTERNAL MODULE: ./src/etcd/settings/redact.ts
 var settings_redact = __webpack_require__(79277);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
 // EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
 ;// CONCATENATED MODULE: ./src/terminal/next-command.ts
+
 
 
 
@@ -2608,6 +2613,10 @@ const carriesOver = (name, from, to) => {
 };
 const NEVER_SHOWN = [...table/* MASKED_INPUTS */.wx, ...clusters_file/* COMMAND_INPUTS */.GP, 'cluster-token'];
 const MAX_VALUE_LENGTH = 1000;
+const isShownWhole = (settings) => settings
+	.trim()
+	.split('\n')
+	.every((line) => /^\w+=/.test(line) && (0,settings_block/* redactSetting */.eu)(line) === line);
 const canShowValue = (name, value, redact) => {
 	if (value.length > MAX_VALUE_LENGTH || (0,src_text/* escapeForLog */.zB)((0,settings_redact/* redactText */.Rd)(redact(value))) !== value)
 		return false;
@@ -2616,6 +2625,8 @@ const canShowValue = (name, value, redact) => {
 		return !/^@\/(?:dev|proc)\/|\n/.test(value);
 	// The words that mark a variable as secret, such as TOKEN or PASS, also mark a flag of etcd.
 	if (name === 'etcd-args' && (0,settings_redact/* isSecretVariable */.tS)(value.toUpperCase()))
+		return false;
+	if (name === 'systemd-settings' && value.includes('Environment') && !isShownWhole(value))
 		return false;
 	const isDigest = (0,table/* isInputName */.wp)(name) && (0,table/* specOf */.rI)(name).type === 'digest';
 	return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !(0,looks_secret/* looksSecret */.n0)(value));
@@ -2796,7 +2807,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { command, argument } = commandLine;
 	if (command === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(argument || undefined);
 	}
 	else if (command === 'etcdctl') {
@@ -2804,7 +2815,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 24888));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 24888));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 38570));
 		process.exitCode = await init(commandLine, {
@@ -6461,6 +6472,7 @@ const quotaInSettings = (settings) => {
 
 const NOT_SHOWN = '(not shown)';
 const SECRET_SETTING = /^(?:Environment|SetCredential|SetCredentialEncrypted)$/;
+const GO_VARIABLE = /^"?GO(?:DEBUG|GC|MAXPROCS|MEMLIMIT)=[\w=,.]*"?$/;
 const COMMAND = /^Exec(?:Condition|StartPre|StartPost|Reload|Stop|StopPost)$/;
 const SECRET_FLAG = /^-{1,2}discovery(?:-password|-user|-token)?$/;
 const SECRET_VARIABLE = /TOKEN|PASS|PW|SECRET|CREDENTIAL|ACCESS|PRIVATE|DISCOVERY|_KEY(?:_ID)?$/;
@@ -6471,6 +6483,8 @@ const redactValue = (name, value) => {
 	if (name.startsWith('-'))
 		return SECRET_FLAG.test(name) ? NOT_SHOWN : redactText(value);
 	const key = name.replace(/^\[[^\]]*\] /, '');
+	if (key === 'Environment' && value.split(/ +/).every((word) => GO_VARIABLE.test(word)))
+		return value;
 	if (SECRET_SETTING.test(key))
 		return NOT_SHOWN;
 	return COMMAND.test(key) ? redactArguments(value) : redactText(value);
@@ -7736,6 +7750,36 @@ const startsContainer = ({ unitText = '' }) => CONTAINER_ENGINES.includes(baseNa
 
 /***/ }),
 
+/***/ 20189:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: function() { return /* binding */ logDirectories; },
+/* harmony export */   e: function() { return /* binding */ logDirectoryLine; }
+/* harmony export */ });
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+
+
+
+const logDirectories = ({ dataDir }, logOutputs = '') => {
+	const files = logOutputs
+		.split(',')
+		.filter((output) => output.startsWith('/'))
+		.map((path) => node_path__WEBPACK_IMPORTED_MODULE_0__.posix.normalize(path))
+		.filter((path) => ![dataDir, '/dev', '/proc'].some((writable) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path, writable)));
+	return [...new Set(files.map((path) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path) || path))];
+};
+const logDirectoryLine = (directory) => {
+	const own = /^\/var\/log\/(etcd[\w.-]*(?:\/[\w.-]+)*)$/.exec(directory)?.[1];
+	return own === undefined ? `ReadWritePaths=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteWord */ .XW)(directory)}` : `LogsDirectory=${own}`;
+};
+
+
+/***/ }),
+
 /***/ 75341:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -7867,14 +7911,16 @@ const escapeCharacter = (character) => {
 /* harmony export */   u1: function() { return /* binding */ settingsFromUnit; }
 /* harmony export */ });
 /* unused harmony export RESOURCE_SETTING */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
 /* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
+/* harmony import */ var _settings_block_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(93708);
+/* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25427);
+
 
 
 
@@ -7886,7 +7932,7 @@ const escapeCharacter = (character) => {
 const mainUrl = (flag, settings) => {
 	const urls = settings.urls(flag).flatMap((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .splitListenUrl */ .Hv)(url) ?? []);
 	const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0];
-	return url && { ...url, address: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(url.host) };
+	return url && { ...url, address: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .bareHost */ .n0)(url.host) };
 };
 const settingsFromUnit = (unitText) => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .resolveSettings */ .Mo)({ argv: (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(unitText) ?? [] });
 const serviceLines = (unitText) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).filter(({ section }) => section === 'Service');
@@ -7899,7 +7945,7 @@ const inputsFromUnit = (unitText, settings = settingsFromUnit(unitText)) => {
 	const addressOptions = parseAddressOptions(unitText);
 	return {
 		...(0,_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .directoryInputs */ .fl)(settings),
-		...metricsInputsFromSettings(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .urlHost */ .cz)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .localAddress */ .q8)({ ...addressOptions, address: client?.address ?? '' }))),
+		...metricsInputsFromSettings(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .urlHost */ .cz)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .localAddress */ .q8)({ ...addressOptions, address: client?.address ?? '' }))),
 		settings,
 		addressOptions,
 		name: settings.get('name').value,
@@ -7911,31 +7957,32 @@ const inputsFromUnit = (unitText, settings = settingsFromUnit(unitText)) => {
 		localHttpListener: settings.urls('listen-client-urls').includes(`http://127.0.0.1:${client?.port}`),
 		hardening: line('ProtectSystem') === 'strict',
 		keepProxy: !line('UnsetEnvironment')?.includes('HTTPS_PROXY'),
+		systemdSettings: (0,_settings_block_js__WEBPACK_IMPORTED_MODULE_5__/* .systemdSettingsIn */ .UI)(unitText),
 	};
 };
 const parseAddressOptions = (unitText) => {
 	const words = unitText
 		.split('\n')
-		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .ADDRESSES_COMMENT */ .NA))
+		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESSES_COMMENT */ .NA))
 		?.split(' ') ?? [];
 	const [listen, peers] = ['listen=', 'peer='].map((key) => {
 		const addresses = words
 			.find((word) => word.startsWith(key))
 			?.slice(key.length)
 			.split('+', 16);
-		return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .urlHost */ .cz)(one)}`))
+		return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .urlHost */ .cz)(one)}`))
 			? addresses
 			: undefined;
 	});
 	return {
-		...(listen?.every(_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .isIpAddress */ .oX) && { listen }),
+		...(listen?.every(_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isIpAddress */ .oX) && { listen }),
 		...(peers?.[0] !== undefined && { peer: peers[0] }),
 	};
 };
 const hasAddressesOf = (unitText, member) => {
 	const { address, addressOptions } = inputsFromUnit(unitText);
 	return (address === member.address &&
-		(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .formatAddressOptions */ .Qt)({ address, ...addressOptions }) === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .formatAddressOptions */ .Qt)(member));
+		(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAddressOptions */ .Qt)({ address, ...addressOptions }) === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAddressOptions */ .Qt)(member));
 };
 const metricsInputsFromSettings = (settings, host) => {
 	const urls = settings.urls('listen-metrics-urls');
@@ -7969,7 +8016,7 @@ const inheritFrom = (unitText, names, settings = settingsFromUnit(unitText)) => 
 			.replace(new RegExp(`:${port}$`), `:${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .PORT_PLACEHOLDER */ .uE}`));
 		return { name, value: templates.join(',') };
 	});
-	const lines = serviceLines(unitText).filter(({ key }) => RESOURCE_SETTING.test(key));
+	const lines = serviceLines((0,_settings_block_js__WEBPACK_IMPORTED_MODULE_5__/* .withoutSystemdSettings */ .zE)(unitText)).filter(({ key }) => RESOURCE_SETTING.test(key));
 	return {
 		flags,
 		urls: urls.filter(({ value }) => value !== ''),
@@ -7979,9 +8026,223 @@ const inheritFrom = (unitText, names, settings = settingsFromUnit(unitText)) => 
 const inheritedFromUnit = (unitText) => {
 	const names = unitText
 		.split('\n')
-		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .INHERITED_COMMENT */ .jY))
-		?.slice(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .INHERITED_COMMENT */ .jY.length);
+		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .INHERITED_COMMENT */ .jY))
+		?.slice(_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .INHERITED_COMMENT */ .jY.length);
 	return names === undefined ? undefined : inheritFrom(unitText, names.trim().split(' '));
+};
+
+
+/***/ }),
+
+/***/ 63074:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   DF: function() { return /* binding */ variablesIn; },
+/* harmony export */   G9: function() { return /* binding */ whyNameRefused; },
+/* harmony export */   Nu: function() { return /* binding */ whySettingRefused; },
+/* harmony export */   Vj: function() { return /* binding */ isListSetting; },
+/* harmony export */   ae: function() { return /* binding */ SERVICE_SETTING_NAMES; },
+/* harmony export */   i_: function() { return /* binding */ firstSystemdWith; },
+/* harmony export */   n1: function() { return /* binding */ splitSetting; }
+/* harmony export */ });
+/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
+/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75341);
+
+
+const matching = (pattern, expected) => {
+	const whole = new RegExp(`^(?:${pattern})$`);
+	return { accepts: (value) => whole.test(value), expected };
+};
+const oneOf = (...words) => matching(words.join('|'), `one of ${words.join(', ')}`);
+const between = (min, max) => ({
+	accepts: (value) => /^(?:0|-?[1-9]\d*)$/.test(value) && Number(value) >= min && Number(value) <= max,
+	expected: `a whole number from ${min} to ${max}`,
+});
+const listOf = (item, expected) => ({
+	...matching(`(?:${item})(?: +(?:${item}))*`, expected),
+	isList: true,
+});
+const COUNT = String.raw `[1-9]\d{0,14}`;
+const SIZE = String.raw `${COUNT}|[1-9]\d{0,5}(?:\.\d{1,3})?[KMGT]`;
+const PERCENT = String.raw `100%|[1-9]\d?%`;
+const FILE_NAME = String.raw `(?!\.\.?(?:[/ ]|$))[\w.@+-]{1,255}`;
+const PATH = `(?:/${FILE_NAME})+/?`;
+const bytesIn = (size) => size === 'infinity' ? Infinity : parseFloat(size) * 1024 ** ('KMGT'.indexOf(size.at(-1) ?? '') + 1);
+const limit = (amount, expected) => {
+	const { accepts } = matching(`(?:0|${amount}|infinity)(?::(?:0|${amount}|infinity))?`, expected);
+	const isInOrder = ([soft = '', hard = soft]) => bytesIn(soft) <= bytesIn(hard);
+	return {
+		accepts: (value) => accepts(value) && isInOrder(value.split(':')),
+		expected: `${expected}, infinity, or SOFT:HARD with the lower limit first`,
+	};
+};
+const COUNT_LIMIT = limit(COUNT, 'a number');
+const SIZE_LIMIT = limit(SIZE, 'a size such as 64M');
+const MEMORY_EXPECTED = 'a size such as 512M or 4G, a percentage, or infinity';
+const MEMORY_LIMIT = matching(`${SIZE}|${PERCENT}|infinity`, MEMORY_EXPECTED);
+const MEMORY_OR_ZERO = matching(`0|${SIZE}|${PERCENT}|infinity`, MEMORY_EXPECTED);
+const PATHS = listOf(`-?${PATH}`, 'a list of absolute paths without special characters, separated by spaces');
+const IO_LIMIT = {
+	...matching(`${PATH} +(?:${SIZE})`, 'a path and a limit, such as /var/lib/etcd 100M'),
+	since: 230,
+	isList: true,
+};
+const INDEX = String.raw `(?:0|[1-9]\d{0,2})`;
+const INDEX_LIST = matching(`${INDEX}(?:-${INDEX})?(?:[ ,]+${INDEX}(?:-${INDEX})?)*`, 'a list such as 0-3,8');
+const INDEXES = {
+	...INDEX_LIST,
+	accepts: (value) => INDEX_LIST.accepts(value) &&
+		[...value.matchAll(/\b(\d+)-(\d+)/g)].every(([, first, last]) => Number(first) <= Number(last)),
+	isList: true,
+};
+const ASSIGNMENT = ['(?:[^ "\'%]|%%)*', '"(?:[^"%]|%%)*"', "'(?:[^'%]|%%)*'"]
+	.map((value) => String.raw `[A-Za-z_]\w*=${value}`)
+	.concat(String.raw `"[A-Za-z_]\w*=(?:[^"%]|%%)*"`, String.raw `'[A-Za-z_]\w*=(?:[^'%]|%%)*'`)
+	.join('|');
+const SETTINGS = new Map(Object.entries({
+	Environment: listOf(ASSIGNMENT, 'a list of NAME=value; put a value with spaces in quotes, and write % as %%'),
+	Nice: between(-20, 19),
+	OOMScoreAdjust: between(-1000, 1000),
+	IOSchedulingClass: oneOf('realtime', 'best-effort', 'idle'),
+	IOSchedulingPriority: between(0, 7),
+	CPUSchedulingPolicy: oneOf('other', 'batch', 'idle', 'fifo', 'rr'),
+	CPUSchedulingPriority: between(1, 99),
+	CPUAffinity: INDEXES,
+	AllowedCPUs: { ...INDEXES, since: 244 },
+	AllowedMemoryNodes: { ...INDEXES, since: 244 },
+	CPUWeight: { ...between(1, 10_000), since: 232 },
+	IOWeight: { ...between(1, 10_000), since: 230 },
+	Slice: matching(String.raw `\w{1,60}(?:-\w{1,60}){0,2}\.slice`, 'the name of a slice, such as etcd.slice'),
+	CPUQuota: matching(String.raw `[1-9]\d{0,4}%`, 'a percentage of one CPU, such as 200%'),
+	MemoryMin: { ...MEMORY_OR_ZERO, since: 240 },
+	MemoryLow: { ...MEMORY_OR_ZERO, since: 233 },
+	MemoryHigh: { ...MEMORY_LIMIT, since: 231 },
+	MemoryMax: { ...MEMORY_LIMIT, since: 231 },
+	MemorySwapMax: { ...MEMORY_OR_ZERO, since: 232 },
+	TasksMax: {
+		...matching(`${COUNT}|${PERCENT}|infinity`, 'a number, a percentage, or infinity'),
+		since: 227,
+	},
+	IOReadBandwidthMax: IO_LIMIT,
+	IOWriteBandwidthMax: IO_LIMIT,
+	IOReadIOPSMax: IO_LIMIT,
+	IOWriteIOPSMax: IO_LIMIT,
+	LimitNOFILE: COUNT_LIMIT,
+	LimitNPROC: COUNT_LIMIT,
+	LimitMEMLOCK: SIZE_LIMIT,
+	LimitCORE: SIZE_LIMIT,
+	ReadWritePaths: { ...PATHS, since: 231 },
+	ReadOnlyPaths: { ...PATHS, since: 231 },
+	InaccessiblePaths: { ...PATHS, since: 231 },
+	LogsDirectory: {
+		...listOf(`${FILE_NAME}(?:/${FILE_NAME})*`, 'a list of directories relative to /var/log, such as etcd'),
+		since: 235,
+	},
+}));
+const SERVICE_SETTING_NAMES = [...SETTINGS.keys()];
+const isListSetting = (name) => SETTINGS.get(name)?.isList === true;
+const firstSystemdWith = (name) => SETTINGS.get(name)?.since ?? 0;
+const controlledBy = (inputs) => `is controlled by another input; use ${inputs}`;
+const REFUSED = [
+	[/^ExecStart$/, controlledBy('etcd-args for flags, and version or bin-dir for the binary')],
+	[/^(?:User|Group|DynamicUser)$/, controlledBy('service-user')],
+	[/^(?:WorkingDirectory|StateDirectory)$/, controlledBy('data-dir')],
+	[/^(?:Unset|Pass)Environment$/, controlledBy('keep-proxy for proxy variables, or else Environment=')],
+	[/^EnvironmentFile$/, 'would hide settings from the plan; use Environment=, and etcd-args for etcd flags'],
+	[/^Exec[A-Z]/, 'runs a command on the hosts; use before-member or after-member'],
+	[
+		/^(?:Protect|Private|Restrict|SystemCall)[A-Z]|Capabilit|^(?:NoNewPrivileges|DevicePolicy|LockPersonality|MemoryDenyWriteExecute|RemoveIPC|KeyringMode|UMask)$/,
+		controlledBy('hardening, or ReadWritePaths= to let etcd write to a directory'),
+	],
+	[
+		/^(?:Type|NotifyAccess|RemainAfterExit|SuccessExitStatus|RuntimeMaxSec)$|^(?:Restart|Timeout|Watchdog|StartLimit|Kill)/,
+		'changes how etcd starts and stops, which health checks and rollbacks rely on; to wait longer, use health-timeout',
+	],
+	[
+		/^(?:Standard(?:Output|Error)|Syslog\w+|LogLevelMax|LogNamespace)$/,
+		'changes the journal, which shows why a member failed; use --log-outputs or --log-level in etcd-args',
+	],
+];
+const whyNameRefused = (name) => REFUSED.find(([names]) => names.test(name))?.[1];
+const GO_VARIABLES = new Map([
+	['GOMEMLIMIT', matching(String.raw `off|\d+(?:B|[KMGT]iB)?`, 'a size such as 512MiB or 4GiB, or off')],
+	['GOGC', matching(String.raw `off|\d+`, 'a percentage without the sign, such as 50, or off')],
+	['GOMAXPROCS', between(1, 9999)],
+]);
+const variablesIn = (lines = []) => lines
+	.map((line) => splitSetting(line))
+	.flatMap(({ name, value }) => (name === 'Environment' ? (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .splitWords */ .yM)(value) : []))
+	.map((word) => splitSetting(word));
+const whyVariableRefused = ({ name, value }) => {
+	const flag = (0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .flagForVariable */ .oE)(name);
+	if (flag !== undefined)
+		return `sets ${name}, which is a setting of etcd; use --${flag} in etcd-args, or the input for that flag`;
+	if ([..._settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .PROXY_VARIABLES */ .bD, 'NO_PROXY', 'no_proxy'].includes(name))
+		return `sets the proxy variable ${name}; use keep-proxy to pass on the proxy settings of the host`;
+	const syntax = GO_VARIABLES.get(name);
+	return syntax?.accepts(value) === false
+		? `sets ${name} to a value that is not ${syntax.expected}`
+		: undefined;
+};
+const JOINED_SETTING = new RegExp(`[ ,;](?:${SERVICE_SETTING_NAMES.join('|')})=`);
+const whySettingRefused = ({ name, value }) => {
+	const syntax = SETTINGS.get(name);
+	if (syntax === undefined)
+		return whyNameRefused(name) ?? 'is not a supported setting';
+	if (value === '')
+		return 'has no value, which would also reset the settings of the unit; remove the line';
+	// A backslash continues the line or begins an escape, such as that of a line break.
+	if (/[\\\p{C}\p{Zl}\p{Zp}]/u.test(value))
+		return 'contains a backslash or a control character';
+	if (JOINED_SETTING.test(value))
+		return 'is followed by another setting; write each on its own line (in YAML with |, not with >)';
+	if (!syntax.accepts(value))
+		return `is not ${syntax.expected}`;
+	return variablesIn([`${name}=${value}`]).flatMap((variable) => whyVariableRefused(variable) ?? [])[0];
+};
+const splitSetting = (line) => {
+	const [name = '', ...value] = line.split('=');
+	return { name: name.trim(), value: value.join('=').trim() };
+};
+
+
+/***/ }),
+
+/***/ 93708:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   UI: function() { return /* binding */ systemdSettingsIn; },
+/* harmony export */   eF: function() { return /* binding */ describeSystemdSettings; },
+/* harmony export */   eu: function() { return /* binding */ redactSetting; },
+/* harmony export */   yf: function() { return /* binding */ systemdSettingsBlock; },
+/* harmony export */   zE: function() { return /* binding */ withoutSystemdSettings; }
+/* harmony export */ });
+/* unused harmony export systemdSettingChanges */
+/* harmony import */ var _settings_redact_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79277);
+/* harmony import */ var _service_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63074);
+
+
+const HEADING = '# These lines come from the input systemd-settings:';
+const BLOCK = new RegExp(String.raw `^${HEADING}\n((?:[^[\n].*\n?)*)`, 'm');
+const systemdSettingsBlock = (lines = []) => lines.length === 0 ? [] : ['', HEADING, ...lines];
+const systemdSettingsIn = (unitText) => (BLOCK.exec(unitText)?.[1] ?? '')
+	.split('\n')
+	.filter((line) => (0,_service_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .whySettingRefused */ .Nu)((0,_service_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSetting */ .n1)(line)) === undefined);
+const withoutSystemdSettings = (unitText) => unitText.replace(BLOCK, '');
+const redactSetting = (line) => {
+	const { name, value } = (0,_service_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSetting */ .n1)(line);
+	return `${name}=${(0,_settings_redact_js__WEBPACK_IMPORTED_MODULE_0__/* .redactValue */ .FI)(name, value)}`;
+};
+const describeSystemdSettings = (lines) => lines.map(redactSetting).join(' and ');
+const systemdSettingChanges = (before, after) => {
+	const [from, to] = [before.map(splitSetting), after.map(splitSetting)];
+	return [...new Set([...from, ...to].map(({ name }) => name))].flatMap((name) => {
+		const [old = [], wanted = []] = [from, to].map((all) => all.flatMap((setting) => (setting.name === name ? setting.value : [])));
+		const shown = (values) => values.map((value) => redactValue(name, value)).join(', ') || '(none)';
+		return old.join('\n') === wanted.join('\n') ? [] : `${name}: ${shown(old)} -> ${shown(wanted)}`;
+	});
 };
 
 
@@ -7995,16 +8256,23 @@ const inheritedFromUnit = (unitText) => {
 /* harmony export */   NA: function() { return /* binding */ ADDRESSES_COMMENT; },
 /* harmony export */   RR: function() { return /* binding */ sandboxLines; },
 /* harmony export */   hk: function() { return /* binding */ unitRequiresWal; },
+/* harmony export */   jR: function() { return /* binding */ logDirectoriesOf; },
 /* harmony export */   jY: function() { return /* binding */ INHERITED_COMMENT; },
 /* harmony export */   ru: function() { return /* binding */ isOurUnit; }
 /* harmony export */ });
 /* unused harmony export walGuardLines */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+/* harmony import */ var _log_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20189);
+/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+/* harmony import */ var _settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
+
+
+
 
 
 
@@ -8012,16 +8280,17 @@ const inheritedFromUnit = (unitText) => {
 
 
 const walGuardLines = (layout) => [
-	...(layout.walDir === '' ? [] : [`RequiresMountsFor=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW)(layout.walDir)}`]),
-	`AssertPathExists=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout))}`,
+	...(layout.walDir === '' ? [] : [`RequiresMountsFor=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWord */ .XW)(layout.walDir)}`]),
+	`AssertPathExists=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout))}`,
 ];
-const unitRequiresWal = (unitText, layout) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).some(({ section, key, value }) => section === 'Unit' && key === 'AssertPathExists' && value === (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)));
-const sandboxLines = ({ layout, etcd }) => {
-	const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '');
+const unitRequiresWal = (unitText, layout) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseUnit */ .E8)(unitText).some(({ section, key, value }) => section === 'Unit' && key === 'AssertPathExists' && value === (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)));
+const logDirectoriesOf = (desired, member) => (0,_log_files_js__WEBPACK_IMPORTED_MODULE_4__/* .logDirectories */ .Q)(desired.layout, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)((0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member), 'log-outputs'));
+const sandboxLines = ({ layout, etcd }, logDirs) => {
+	const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir, ...logDirs];
 	const usesNoneOf = (...roots) => !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)));
 	// etcd creates its first WAL in a sibling of the WAL directory, so it must be able to write the parent.
 	const walParent = (layout.isLogInWalDir && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(layout.walDir)) || layout.walDir;
-	const writable = [layout.dataDir, walParent].filter((path) => path !== '').map(_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW);
+	const writable = [layout.dataDir, walParent].filter((path) => path !== '').map(_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWord */ .XW);
 	// Only root may bind ports below 1024.
 	const capability = Math.min(etcd.clientPort, etcd.peerPort) < 1024 ? 'CAP_NET_BIND_SERVICE' : '';
 	return [
@@ -8030,6 +8299,7 @@ const sandboxLines = ({ layout, etcd }) => {
 		...(capability === '' ? [] : [`AmbientCapabilities=${capability}`]),
 		'ProtectSystem=strict',
 		`ReadWritePaths=${writable.join(' ')}`,
+		...logDirs.map(_log_files_js__WEBPACK_IMPORTED_MODULE_4__/* .logDirectoryLine */ .e),
 		...(usesNoneOf('/home', '/root', '/run/user') ? ['ProtectHome=yes'] : []),
 		...(usesNoneOf('/tmp', '/var/tmp') ? ['PrivateTmp=yes'] : []),
 		'PrivateDevices=yes',
@@ -8068,6 +8338,8 @@ const ADDRESSES_COMMENT = '# These addresses stay unless its line in hosts has o
 const isOurUnit = (text) => text.split('\n').includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc);
 const renderUnit = (desired, member, options) => {
 	const { layout, etcd } = desired;
+	const logDirs = options.omitsLogDirectories ? [] : logDirectoriesOf(desired, member);
+	const unlessSet = (name, value) => etcd.systemdSettings?.some((line) => line.startsWith(`${name}=`)) ? [] : [`${name}=${value}`];
 	return [
 		_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc,
 		'[Unit]',
@@ -8081,24 +8353,25 @@ const renderUnit = (desired, member, options) => {
 		'[Service]',
 		'Type=notify',
 		...(layout.serviceUser === 'root' ? [] : [`User=${layout.serviceUser}`, `Group=${layout.serviceUser}`]),
-		`WorkingDirectory=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)(layout.dataDir)}`,
+		`WorkingDirectory=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quotePath */ .WG)(layout.dataDir)}`,
 		...inheritedLines(desired, member),
-		...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAddressOptions */ .Qt)(member) === '' ? [] : [`${ADDRESSES_COMMENT} ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAddressOptions */ .Qt)(member)}`]),
+		...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAddressOptions */ .Qt)(member) === '' ? [] : [`${ADDRESSES_COMMENT} ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .formatAddressOptions */ .Qt)(member)}`]),
 		_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .execStart */ .WO.render((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'), (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member, options)),
 		'Restart=always',
 		'RestartSec=15',
 		'# A member is ready only once it has a quorum: killing it after 90 s would keep a cluster with few members up',
 		'# from ever coming back.',
 		'TimeoutStartSec=infinity',
-		'LimitNOFILE=65536',
-		'OOMScoreAdjust=-999',
+		...unlessSet('LimitNOFILE', '65536'),
+		...unlessSet('OOMScoreAdjust', '-999'),
 		...(etcd.keepProxy
 			? []
 			: [
 				'# etcd would connect to its peers by way of a proxy that is set for the whole host.',
 				`UnsetEnvironment=${_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .PROXY_VARIABLES */ .bD.join(' ')}`,
 			]),
-		...(etcd.hardening ? ['', ...sandboxLines(desired)] : []),
+		...(etcd.hardening ? ['', ...sandboxLines(desired, logDirs)] : []),
+		...(0,_settings_block_js__WEBPACK_IMPORTED_MODULE_6__/* .systemdSettingsBlock */ .yf)(etcd.systemdSettings),
 		'',
 		'[Install]',
 		'WantedBy=multi-user.target',
@@ -17053,6 +17326,8 @@ const mappingProblem = (key) => {
 			'must be a list of --flag=value, not a mapping',
 			'etcd-args: [--heartbeat-interval=200, --election-timeout=2000]',
 		];
+	if (key === 'systemd-settings')
+		return ['must be a list of Name=value, not a mapping', 'systemd-settings: [Nice=-5, MemoryMax=8G]'];
 	if (key === 'hosts')
 		return [
 			'must be a list of addresses, not a mapping',
@@ -17144,29 +17419,136 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 
 /***/ }),
 
-/***/ 16911:
+/***/ 91562:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   se: function() { return /* binding */ readEtcdInputs; },
-/* harmony export */   xH: function() { return /* binding */ readPorts; }
-/* harmony export */ });
-/* unused harmony export readMetricsUrls */
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50163);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24984);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61314);
-/* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(72639);
-/* harmony import */ var _layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39967);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34233);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(13718);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(85541);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  se: function() { return /* binding */ readEtcdInputs; },
+  xH: function() { return /* binding */ readPorts; }
+});
+
+// UNUSED EXPORTS: readMetricsUrls
+
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __webpack_require__(77030);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
+var drop_in_text = __webpack_require__(50163);
+// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
+var catalogue = __webpack_require__(15927);
+// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
+var check_flag = __webpack_require__(78766);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/releases/downgrade-flags.ts
+var downgrade_flags = __webpack_require__(24984);
+// EXTERNAL MODULE: ./src/etcd/validation/validate.ts + 4 modules
+var validate = __webpack_require__(61314);
+// EXTERNAL MODULE: ./src/inputs/form.ts
+var inputs_form = __webpack_require__(72639);
+// EXTERNAL MODULE: ./src/inputs/layout.ts
+var layout = __webpack_require__(39967);
+// EXTERNAL MODULE: ./src/inputs/list.ts
+var list = __webpack_require__(34233);
+// EXTERNAL MODULE: ./src/inputs/parse.ts
+var parse = __webpack_require__(13718);
+// EXTERNAL MODULE: ./src/etcd/unit/service-settings.ts
+var service_settings = __webpack_require__(63074);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
+// EXTERNAL MODULE: ./src/inputs/table.ts
+var table = __webpack_require__(85541);
+;// CONCATENATED MODULE: ./src/inputs/systemd-settings.ts
+
+
+
+
+const EXAMPLE = 'Environment=GOMEMLIMIT=4GiB';
+const MAX_LENGTH = 8192;
+const BEFORE_COMMENT = /^(?!#)(?:"[^"]*"|'[^']*'|(?!\s#).)*/s;
+const readSystemdSettings = (form) => {
+	if (form.text('systemd-settings').toLowerCase() === 'none')
+		return { systemdSettings: [] };
+	const lines = form.parseOr('systemd-settings', parseSystemdSettings, []) ?? [];
+	return lines.length === 0 ? {} : { systemdSettings: lines };
+};
+const parseSystemdSettings = (text) => {
+	if (text.length > MAX_LENGTH)
+		return (0,table/* bad */.MB)('', `is longer than ${MAX_LENGTH} characters`, '');
+	const written = linesOf(text);
+	const lines = written
+		.map((line) => (0,list/* withoutPaddingAndQuotes */.W8)(BEFORE_COMMENT.exec(line)?.[0] ?? ''))
+		.filter((line) => line !== '' && line !== '[Service]');
+	const parsed = lines.map(parseLine);
+	const settings = [...new Set(parsed.flatMap((one) => (one.ok ? one.value : [])))];
+	const errors = [
+		...parsed.flatMap((one) => (one.ok ? [] : one.errors)),
+		...joinedCommentErrors(written),
+		...conflictErrors(settings),
+	];
+	const nameOf = (line) => (0,service_settings/* splitSetting */.n1)(line).name;
+	return errors.length > 0
+		? { ok: false, errors }
+		: (0,table/* good */.uw)(settings.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : Number(nameOf(a) > nameOf(b)))));
+};
+const linesOf = (text) => {
+	// The header would be taken for a list in brackets.
+	const withoutHeader = text.replace(/^\s*\[Service\]/, '');
+	const plain = (0,list/* unpackList */.d1)(withoutHeader);
+	// `;` begins a comment in a unit, but is a separator in other lists.
+	return (0,list/* listLines */.i4)((plain.ok ? plain.value : withoutHeader).replace(/^[ \t]*;/gm, '#'));
+};
+const parseLine = (line) => {
+	if (/^\[\w+\]$/.test(line))
+		return (0,table/* bad */.MB)(line, 'is not supported: all settings go into [Service]', '');
+	const { name, value } = (0,service_settings/* splitSetting */.n1)(line);
+	if (!line.includes('=') || !/^\w+$/.test(name))
+		return (0,table/* bad */.MB)('', 'has a line that is not Name=value; a setting cannot continue on the next line', EXAMPLE);
+	if (!service_settings/* SERVICE_SETTING_NAMES */.ae.includes(name))
+		return (0,table/* bad */.MB)(name, (0,service_settings/* whyNameRefused */.G9)(name) ?? whyUnknown(name), '');
+	const setting = `${name}=${value}`;
+	const why = (0,service_settings/* whySettingRefused */.Nu)({ name, value });
+	// The rest of a joined line may be a variable.
+	return why === undefined ? (0,table/* good */.uw)(setting) : (0,table/* bad */.MB)(value.includes('=') ? name : (0,settings_block/* redactSetting */.eu)(setting), why, '');
+};
+const whyUnknown = (name) => {
+	const lowerCase = service_settings/* SERVICE_SETTING_NAMES */.ae.map((known) => known.toLowerCase());
+	const closest = service_settings/* SERVICE_SETTING_NAMES */.ae[lowerCase.indexOf((0,table/* closestWord */.En)(name, lowerCase) ?? '')];
+	if (closest !== undefined)
+		return `is not a supported setting: did you mean ${closest}?`;
+	if (name.startsWith('ETCD_'))
+		return 'is a setting of etcd; use its flag in etcd-args';
+	return /^[A-Z\d_]+$/.test(name)
+		? `is not a supported setting; for a variable, write Environment=${name}=VALUE`
+		: 'is not a supported setting (docs/settings.md lists them); put others into a drop-in on each host';
+};
+const joinedCommentErrors = ([line = '', ...others]) => {
+	const comment = line.slice(BEFORE_COMMENT.exec(line)?.[0].length).replace(/^#\s*\S*/, '');
+	const name = service_settings/* SERVICE_SETTING_NAMES */.ae.find((known) => comment.includes(` ${known}=`));
+	const rule = 'is part of a comment; write each setting on its own line (in YAML with |, not with >)';
+	return name === undefined || others.length > 0 ? [] : [{ value: name, rule, example: '' }];
+};
+const conflictErrors = (lines) => {
+	const names = lines.map((line) => (0,service_settings/* splitSetting */.n1)(line).name);
+	const variables = (0,service_settings/* variablesIn */.DF)(lines).map(({ name }) => name);
+	const repeated = [names.filter((name) => !(0,service_settings/* isListSetting */.Vj)(name)), variables].flatMap((all) => all.filter((name, index) => all.indexOf(name) < index));
+	const lacksPolicy = names.includes('CPUSchedulingPriority') &&
+		!lines.some((line) => /^CPUSchedulingPolicy=(?:fifo|rr)$/.test(line));
+	return [
+		...repeated.map((name) => ({ value: name, rule: 'is set more than once', example: '' })),
+		...(lacksPolicy
+			? [{ value: 'CPUSchedulingPriority', rule: 'needs CPUSchedulingPolicy=fifo or rr', example: '' }]
+			: []),
+	];
+};
+
+;// CONCATENATED MODULE: ./src/inputs/etcd.ts
+
 
 
 
@@ -17182,45 +17564,45 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 
 
 const METRICS_INPUT = 'metrics-urls';
-const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D}:2381`;
+const METRICS_URL_EXAMPLE = `http://${flags/* ADDRESS_PLACEHOLDER */.$D}:2381`;
 const readMetricsUrls = (form, ports, members) => {
-	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_8__/* .isSetToNone */ ._K)(form, METRICS_INPUT))
+	if ((0,layout/* isSetToNone */._K)(form, METRICS_INPUT))
 		return [];
 	const reject = (value, rule) => form.reject(METRICS_INPUT, { value, rule, example: METRICS_URL_EXAMPLE });
-	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_9__/* .parseList */ .E1)(form.parse(METRICS_INPUT, _table_js__WEBPACK_IMPORTED_MODULE_11__/* .good */ .uw) ?? '', parseMetricsUrl);
+	const { values, errors } = (0,list/* parseList */.E1)(form.parse(METRICS_INPUT, table/* good */.uw) ?? '', parseMetricsUrl);
 	for (const one of errors)
 		form.reject(METRICS_INPUT, one);
 	const urls = [...new Set(values)];
-	const memberWithDnsName = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .localAddress */ .q8)(member)) === 0);
+	const memberWithDnsName = members.find((member) => (0,external_node_net_.isIP)((0,addresses/* localAddress */.q8)(member)) === 0);
 	const accepted = urls.flatMap((url) => {
-		const parts = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .splitListenUrl */ .Hv)(url);
+		const parts = (0,flags/* splitListenUrl */.Hv)(url);
 		if (parts === undefined)
 			return [];
 		// `readPorts` reports a clash with the default URL.
-		const problem = url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_URL */ ._O
+		const problem = url === flags/* METRICS_URL */._O
 			? undefined
 			: (whyCannotListen(parts, ports, memberWithDnsName) ?? whyNotForAllMembers(parts, members));
 		if (problem !== undefined)
 			reject(url, problem);
 		return problem === undefined ? [{ ...parts, url }] : [];
 	});
-	for (const one of accepted.filter(_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isWildcardUrl */ .IX)) {
+	for (const one of accepted.filter(flags/* isWildcardUrl */.IX)) {
 		const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url);
 		if (clashing)
 			reject(one.url, `takes the port of ${clashing.url} on every address; remove the other one`);
 	}
-	return accepted.length === 1 && accepted[0]?.url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_URL */ ._O ? [] : accepted.map(({ url }) => url);
+	return accepted.length === 1 && accepted[0]?.url === flags/* METRICS_URL */._O ? [] : accepted.map(({ url }) => url);
 };
 const INVALID_URL = 'is not http:// or https:// with an address and a port, and nothing after them';
 const parseMetricsUrl = (text) => {
 	const url = text.replace(/\/$/, '');
-	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .splitListenUrl */ .Hv)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .bad */ .MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .good */ .uw)(url);
+	return (0,flags/* splitListenUrl */.Hv)(url) === undefined ? (0,table/* bad */.MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,table/* good */.uw)(url);
 };
 const whyNotForAllMembers = ({ host }, members) => {
-	const owner = members.find((member) => [member.address, member.peer].includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .bareHost */ .n0)(host)));
+	const owner = members.find((member) => [member.address, member.peer].includes((0,cluster_member/* bareHost */.n0)(host)));
 	return owner === undefined || members.length === 1
 		? undefined
-		: `has the address of ${owner.name}, where no other member can listen; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
+		: `has the address of ${owner.name}, where no other member can listen; ${flags/* ADDRESS_PLACEHOLDER */.$D} expands to the address of each member`;
 };
 const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	const { scheme, host, port } = url;
@@ -17229,27 +17611,27 @@ const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	if (port === client || port === peer) {
 		return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`;
 	}
-	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D && dnsMember !== undefined) {
+	if (host === flags/* ADDRESS_PLACEHOLDER */.$D && dnsMember !== undefined) {
 		return `cannot be used for ${dnsMember.name}, because etcd listens only on IP addresses, and ${dnsMember.address} is a name`;
 	}
-	if (host !== _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D && (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .bareHost */ .n0)(host)) === 0) {
-		return `does not contain an IP address, and etcd listens on nothing else; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
+	if (host !== flags/* ADDRESS_PLACEHOLDER */.$D && (0,external_node_net_.isIP)((0,cluster_member/* bareHost */.n0)(host)) === 0) {
+		return `does not contain an IP address, and etcd listens on nothing else; ${flags/* ADDRESS_PLACEHOLDER */.$D} expands to the address of each member`;
 	}
-	const takesDefaultPort = port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT */ .Ip && ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isWildcardUrl */ .IX)(url) || (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoopbackMetricsUrl */ .WD)(url));
+	const takesDefaultPort = port === flags/* METRICS_PORT */.Ip && ((0,flags/* isWildcardUrl */.IX)(url) || (0,flags/* isLoopbackMetricsUrl */.WD)(url));
 	return scheme === 'https' && takesDefaultPort
 		? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
 		: undefined;
 };
 const readPorts = (form) => {
-	const client = form.parse('client-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_10__/* .portParser */ .di)('2379'));
-	const peer = form.parse('peer-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_10__/* .portParser */ .di)('2380'));
+	const client = form.parse('client-port', (0,parse/* portParser */.di)('2379'));
+	const peer = form.parse('peer-port', (0,parse/* portParser */.di)('2380'));
 	if (client !== undefined && client === peer) {
 		const rule = 'is also client-port; each needs its own';
 		form.reject('peer-port', { value: String(peer), rule, example: '2380' });
 	}
 	for (const { input, port, example } of portInputs({ client, peer })) {
 		const rule = 'is the port on which etcd serves its metrics';
-		if (port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT */ .Ip)
+		if (port === flags/* METRICS_PORT */.Ip)
 			form.reject(input, { value: String(port), rule, example });
 	}
 	return { client, peer };
@@ -17259,38 +17641,39 @@ const portInputs = ({ client, peer }) => [
 	{ input: 'peer-port', port: peer, example: '2380' },
 ];
 const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allowsDowngrade = false }) => {
-	const localHttpListener = form.parse('local-http-listener', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG);
-	const hardening = form.parse('hardening', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG);
+	const localHttpListener = form.parse('local-http-listener', parse/* parseBoolean */.yG);
+	const hardening = form.parse('hardening', parse/* parseBoolean */.yG);
 	// The hardened unit gives etcd the capability to bind ports below 1024.
 	if (hardening === false && user !== undefined && user !== 'root')
 		checkLowPorts(form, ports, user);
 	const metricsUrls = readMetricsUrls(form, ports, members);
 	const clearsArgs = form.text('etcd-args').toLowerCase() === 'none';
-	const etcd = (0,_form_js__WEBPACK_IMPORTED_MODULE_7__/* .ifComplete */ .vJ)({
+	const etcd = (0,inputs_form/* ifComplete */.vJ)({
 		clientPort: ports.client,
 		peerPort: ports.peer,
-		clusterToken: form.parseOr('cluster-token', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseClusterToken */ .xZ, ''),
-		clusterState: form.parse('cluster-state', (0,_parse_js__WEBPACK_IMPORTED_MODULE_10__/* .choiceParser */ .X7)('cluster-state')),
+		clusterToken: form.parseOr('cluster-token', parse/* parseClusterToken */.xZ, ''),
+		clusterState: form.parse('cluster-state', (0,parse/* choiceParser */.X7)('cluster-state')),
 		localHttpListener,
-		keepProxy: form.parse('keep-proxy', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG),
+		keepProxy: form.parse('keep-proxy', parse/* parseBoolean */.yG),
 		hardening,
 		args: clearsArgs ? [] : readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
 		...(clearsArgs && { clearsArgs }),
+		...readSystemdSettings(form),
 	});
 	return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd;
 };
 const FLAG_EXAMPLE = '--heartbeat-interval=200';
 const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
-	const { values: parsed, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_9__/* .parseList */ .E1)(form.text('etcd-args'), _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseEtcdFlag */ .mG, _list_js__WEBPACK_IMPORTED_MODULE_9__/* .BETWEEN_FLAGS */ .Ds);
+	const { values: parsed, errors } = (0,list/* parseList */.E1)(form.text('etcd-args'), parse/* parseEtcdFlag */.mG, list/* BETWEEN_FLAGS */.Ds);
 	const values = allowsDowngrade ? parsed.flatMap((flag) => argsForOlderMinor(form, version, flag)) : parsed;
 	for (const error of errors)
 		form.reject('etcd-args', error);
 	const names = new Set();
 	const refusedNames = new Set();
 	const flagErrors = values.flatMap((flag) => {
-		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .checkFlag */ .hw)(version, flag, values) : undefined;
+		const check = writesUnits ? (0,check_flag/* checkFlag */.hw)(version, flag, values) : undefined;
 		// The plan warns about insecure flags itself, for each member that will have them.
-		if (check?.verdict === 'warned' && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .weaknessOf */ .v0)(flag) === undefined)
+		if (check?.verdict === 'warned' && (0,catalogue/* weaknessOf */.v0)(flag) === undefined)
 			form.warn(`etcd-args: ${check.flag} ${check.clause}`);
 		if (check?.verdict === 'refused') {
 			refusedNames.add(flag.name);
@@ -17298,7 +17681,7 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 		}
 		if (check?.verdict === 'refused-if-new') {
 			// The error is waived if the members turn out to have the flag already.
-			const rule = `${(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .clauseWithFix */ .T2)(check)}; only a cluster that runs with it already keeps it`;
+			const rule = `${(0,catalogue/* clauseWithFix */.T2)(check)}; only a cluster that runs with it already keeps it`;
 			form.rejectTentatively('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE });
 		}
 		const isRepeated = names.has(flag.name);
@@ -17308,16 +17691,16 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 	for (const error of flagErrors)
 		form.reject('etcd-args', { ...error, example: FLAG_EXAMPLE });
 	const allowed = writesUnits ? values.filter(({ name }) => !refusedNames.has(name)) : [];
-	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectedArgs */ ._J)(version, allowed);
+	const rejected = (0,validate/* rejectedArgs */._J)(version, allowed);
 	for (const { shown, problem, next } of rejected)
 		form.reject('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' });
 	return errors.length + flagErrors.length + rejected.length === 0 ? values : undefined;
 };
 const argsForOlderMinor = (form, version, flag) => {
-	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .translateForDowngrade */ .P4)(version, flag) : undefined;
+	const older = (0,downgrade_flags/* isTooNew */.lA)(version, flag) ? (0,downgrade_flags/* translateForDowngrade */.P4)(version, flag) : undefined;
 	if (older === undefined)
 		return [flag];
-	const written = older.map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_1__/* .flagAsArgument */ .w3).join(' ');
+	const written = older.map(drop_in_text/* flagAsArgument */.w3).join(' ');
 	form.warn(written === ''
 		? `etcd-args: --${flag.name} is left out, because etcd ${version} needs none: remove it before the next run`
 		: `etcd-args: --${flag.name} is given to etcd ${version} as ${written}: write that before the next run`);
@@ -20104,8 +20487,8 @@ const isAmongSans = ({ dns, ips }, name) => dns.includes(name) || ips.includes(n
 var empty_items = __webpack_require__(75705);
 // EXTERNAL MODULE: ./src/inputs/etcd-login.ts
 var etcd_login = __webpack_require__(75919);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts
-var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/inputs/etcd.ts + 1 modules
+var etcd = __webpack_require__(91562);
 // EXTERNAL MODULE: ./src/health/kind.ts
 var health_kind = __webpack_require__(41898);
 ;// CONCATENATED MODULE: ./src/inputs/fail-on.ts
@@ -26568,9 +26951,10 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 /* harmony export */   c9: function() { return /* binding */ environmentFindings; },
 /* harmony export */   ej: function() { return /* binding */ flagValueFindings; },
 /* harmony export */   fp: function() { return /* binding */ nextStartOf; },
+/* harmony export */   rp: function() { return /* binding */ tlsPolicyWarnings; },
 /* harmony export */   ys: function() { return /* binding */ forceFlagFindings; }
 /* harmony export */ });
-/* unused harmony exports wantedFlags, tlsPolicyWarnings */
+/* unused harmony export wantedFlags */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50163);
@@ -26580,12 +26964,14 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(61314);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(9568);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(14839);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+/* harmony import */ var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(63074);
+/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61314);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(9568);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(14839);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+
 
 
 
@@ -26615,7 +27001,7 @@ const nextStartOf = (desired, { environment }) => {
 const missingEnvironmentFiles = (rows) => rows
 	.filter(({ kind }) => kind === 'missing')
 	.map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }));
-const wantedFlags = (desired, member) => ((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)((0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .wantedUnit */ .uM)(desired, member)) ?? [])
+const wantedFlags = (desired, member) => ((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)((0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .wantedUnit */ .uM)(desired, member)) ?? [])
 	.slice(1)
 	.flatMap((arg) => /^--([^=]+)=/.exec(arg)?.[1] ?? []);
 const dropInCommand = ({ given }) => {
@@ -26639,7 +27025,7 @@ const environmentFindings = (desired, member, host) => {
 		...rejected,
 		...configFileFindings(start),
 		...variableConflictFindings(start, wantedFlags(desired, member)),
-		...dropInCommandFindings(start, (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .wantedUnit */ .uM)(desired, member), host),
+		...dropInCommandFindings(start, (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .wantedUnit */ .uM)(desired, member), host),
 		...missingFileFindings(start),
 		...forceFlagFindingsIn((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ argv: start.commandOverride?.argv ?? [], variables: start.variables })),
 		...droppedVariableFindings(desired, host, start),
@@ -26650,7 +27036,7 @@ const flagValueFindings = (desired, member, host) => {
 		argv: ['etcd', ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)(desired, member).map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__/* .flagAsArgument */ .w3)],
 		variables: nextStartOf(desired, host)?.variables ?? [],
 	});
-	return (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_9__/* .rejectedSettingFindings */ .bw)({ version: desired.release.version, settings }, { version: host.binaries.etcd?.version ?? '', settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host) });
+	return (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedSettingFindings */ .bw)({ version: desired.release.version, settings }, { version: host.binaries.etcd?.version ?? '', settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host) });
 };
 const forceFlagFindings = (desired, host) => {
 	const start = host.adopted ? undefined : nextStartOf(desired, host);
@@ -26661,7 +27047,7 @@ const forceFlagFindings = (desired, host) => {
 };
 const forceFlagFindingsIn = (settings) => {
 	const { value = '', source } = settings?.get('force-new-cluster') ?? {};
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
 		kind: 'force-flag-left',
 		problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
 		next: `remove that setting there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
@@ -26709,8 +27095,8 @@ const dropInCommandFindings = ({ commandOverride }, unitText, host) => {
 	if (commandOverride === undefined || wanted === undefined)
 		return [];
 	const differs = commandOverride.argv[0] !== wanted[0] ||
-		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .flagChanges */ .Ut)(commandOverride.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(differs, {
+		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .flagChanges */ .Ut)(commandOverride.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(differs, {
 		kind: 'drop-in-replaces-command',
 		problem: `a drop-in overrides the command in its unit (${commandOverride.source})`,
 		next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
@@ -26761,16 +27147,16 @@ const tlsPolicyWarnings = ({ certificates }, variables) => {
 	const settings = new Map(value.split(',').map((one) => splitSetting(one)));
 	const invalidWarnings = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
 		const policy = settings.get(name) ?? '';
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
 	});
 	if (settings.get('tlsauth') !== 'no256ecc')
 		return invalidWarnings;
 	const rejectionPrefix = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`;
-	const ca = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_10__/* .readCertificate */ .w$)(certificates.issuerPem ?? certificates.caPem)?.key ?? '';
+	const ca = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__/* .readCertificate */ .w$)(certificates.issuerPem ?? certificates.caPem)?.key ?? '';
 	return [
 		...invalidWarnings,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${rejectionPrefix} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${rejectionPrefix} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${rejectionPrefix} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${rejectionPrefix} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
 	];
 };
 const splitSetting = (setting) => {
@@ -26779,10 +27165,12 @@ const splitSetting = (setting) => {
 };
 const PROXY_SETTINGS = [..._etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD, 'NO_PROXY', 'no_proxy'];
 const environmentNotesAndWarnings = (desired, observed) => {
+	const requested = (0,_etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .variablesIn */ .DF)(desired.etcd.systemdSettings).map(({ name }) => name);
+	const isInherited = ({ name }) => !requested.includes(name);
 	const members = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
-		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []);
-		const now = runningVariables(host);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []).filter(isInherited);
+		const now = runningVariables(host)?.filter(isInherited);
 		// `now` has the variables of the process (undefined if unknown), and `next` those of the next start.
 		return { member: member.name, now, next, used: now ?? next };
 	});
@@ -26793,25 +27181,28 @@ const environmentNotesAndWarnings = (desired, observed) => {
 		warnings: [
 			...differing.map((name) => {
 				const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`);
-				return {
-					text: `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
-					advisedFlags: [],
-				};
+				const problem = `the members do not run with the same ${name}: ${values.join(', ')}`;
+				return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .flagForVariable */ .oE)(name) === undefined
+					? `${problem}; set it for all members with Environment= in systemd-settings, and remove it elsewhere`
+					: {
+						text: `${problem}; set it for all members in etcd-args, and remove the variable`,
+						advisedFlags: [],
+					};
 			}),
-			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, warning))),
+			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, warning))),
 		],
 		notes: members.flatMap(({ member, now, next, used }) => [
 			...used
 				.filter(({ name }) => !differing.includes(name))
-				.map((variable) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} comes from ${variableSource(variable, next)}, and is in effect`)),
+				.map((variable) => (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} comes from ${variableSource(variable, next)}, and is in effect`)),
 			...names
 				.filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
-				.map((name) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
+				.map((name) => (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
 			...next.flatMap((variable) => {
 				const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .whyVariableIgnored */ .bB)(version, variable.name, variable.value ?? '');
 				if (why === undefined)
 					return [];
-				return (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, `etcd ${version} ignores ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} in ${variable.source} (${why})`);
+				return (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, `etcd ${version} ignores ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} in ${variable.source} (${why})`);
 			}),
 		]),
 	};
@@ -26822,7 +27213,7 @@ const runningVariables = ({ environment }) => {
 };
 const relevantVariables = (variables) => variables.filter(({ name, value }) => value !== '' &&
 	!PROXY_SETTINGS.includes(name) &&
-	!_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .flagForVariable */ .oE)(name) ?? ''}`));
+	!_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .flagForVariable */ .oE)(name) ?? ''}`));
 const normalisedValue = (variables, name) => {
 	const value = variables.find((variable) => variable.name === name)?.value;
 	return /^true$/i.test(value ?? '') ? 'true' : /^false$/i.test(value ?? '') ? 'false' : value;
@@ -27340,15 +27731,21 @@ const pendingEditFindings = (host) => {
 /* harmony export */   qs: function() { return /* binding */ unitForFirstStart; },
 /* harmony export */   uM: function() { return /* binding */ wantedUnit; }
 /* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49830);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
+/* harmony import */ var _etcd_unit_log_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20189);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39876);
+/* harmony import */ var _etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(93708);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(25427);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98872);
+
+
+
 
 
 
@@ -27408,14 +27805,14 @@ const unitDifferences = (layout, { service }, wanted, comparison) => {
 		}));
 	}
 	const same = !comparison.isBootstrap && withoutBootstrapFlags(text) === withoutBootstrapFlags(wanted);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(!same, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!same, {
 		aspect: 'unit',
 		needsNoRestart: 'text',
 		detail: 'its unit differs only in comments, whitespace or line order',
 	});
 };
 const flagChanges = (argv, unitText, comparison) => {
-	const wanted = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(unitText);
+	const wanted = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(unitText);
 	return wanted === undefined
 		? []
 		: changesBetween(relevantFlags(argv, comparison), relevantFlags(wanted, comparison));
@@ -27428,8 +27825,8 @@ const nextStartChanges = (have, want) => Object.entries(AT_NEXT_START).flatMap((
 });
 const relevantFlags = (argv, { isBootstrap }) => new Map([...(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .parseFlags */ .bQ)(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)));
 const comparableSettings = (text, comparison) => {
-	const argv = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(text) ?? [];
-	const settings = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(text).flatMap(({ section, key, value }) => key === 'ExecStart' ? [] : [[settingLabel(section, key), value]]);
+	const argv = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(text) ?? [];
+	const settings = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseUnit */ .E8)(text).flatMap(({ section, key, value }) => key === 'ExecStart' ? [] : [[settingLabel(section, key), value]]);
 	return new Map([
 		...(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .groupValues */ .kc)(settings),
 		['ExecStart', argv.slice(0, 1)],
@@ -27442,10 +27839,23 @@ const withoutBootstrapFlags = (text) => text
 	.filter((line) => !ONLY_AT_BOOTSTRAP.some((flag) => line.trim().startsWith(`${flag}=`)))
 	.join('\n');
 const DEFAULT_TOKEN = 'etcd-cluster';
-const wantedUnit = (desired, member) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .renderUnit */ .Bl)(desired, member, { requiresWal: true });
-const unitForFirstStart = (desired, member, { service, hasMemberData }) => {
-	const requiresWal = hasMemberData && service.unit !== undefined && (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .unitRequiresWal */ .hk)(service.unit.text, desired.layout);
-	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .renderUnit */ .Bl)(desired, member, { requiresWal });
+const wantedUnit = (desired, member) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .renderUnit */ .Bl)(desired, member, { requiresWal: true });
+const logsWithoutSandboxLines = (desired, member, { service, hasMemberData }) => {
+	const wanted = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .logDirectoriesOf */ .jR)(desired, member);
+	const text = (0,_etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_7__/* .withoutSystemdSettings */ .zE)(service.unit?.text ?? '');
+	if (wanted.length === 0 || !hasMemberData || !(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .isOurUnit */ .ru)(text))
+		return false;
+	const { hardening, dataDir = '', settings } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .inputsFromUnit */ .Ae)(text);
+	return (hardening &&
+		(service.activeState === 'active' || service.dropIns !== undefined) &&
+		(0,_etcd_unit_log_files_js__WEBPACK_IMPORTED_MODULE_4__/* .logDirectories */ .Q)({ dataDir }, settings.value('log-outputs')).join() === wanted.join() &&
+		!wanted.every((directory) => text.includes(`\n${(0,_etcd_unit_log_files_js__WEBPACK_IMPORTED_MODULE_4__/* .logDirectoryLine */ .e)(directory)}\n`)));
+};
+const unitForFirstStart = (desired, member, host) => {
+	const { service, hasMemberData } = host;
+	const requiresWal = hasMemberData && service.unit !== undefined && (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .unitRequiresWal */ .hk)(service.unit.text, desired.layout);
+	const omitsLogDirectories = logsWithoutSandboxLines(desired, member, host);
+	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .renderUnit */ .Bl)(desired, member, { requiresWal, omitsLogDirectories });
 };
 const unitForExistingMember = (desired, member, host, cluster) => {
 	const text = host.hasMemberData ? host.service.unit?.text : undefined;
@@ -27456,16 +27866,17 @@ const unitForExistingMember = (desired, member, host, cluster) => {
 		return value === undefined ? [] : [[flag, value]];
 	}));
 	// Discovery finds the peer address only through this flag, so it must be current.
-	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .hasAddressOptions */ .fr)(member))
+	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__/* .hasAddressOptions */ .fr)(member))
 		retainedFlags.delete('initial-advertise-peer-urls');
 	const token = retainedFlags.get('initial-cluster-token') ??
 		(text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN);
 	if (joinedAfterBootstrap(member, token, cluster))
 		retainedFlags.set('initial-cluster-state', 'existing');
-	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .renderUnit */ .Bl)(desired, member, { flagOverrides: retainedFlags, requiresWal: true });
+	const omitsLogDirectories = logsWithoutSandboxLines(desired, member, host);
+	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .renderUnit */ .Bl)(desired, member, { flagOverrides: retainedFlags, requiresWal: true, omitsLogDirectories });
 };
 const joinedAfterBootstrap = ({ peerUrl }, token, cluster) => {
-	const listed = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, peerUrl);
+	const listed = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_9__/* .findListedMember */ .TB)(cluster, peerUrl);
 	return listed !== undefined && listed.id !== (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__/* .bootstrapMemberId */ .up)(listed.peerUrls, token);
 };
 
@@ -37969,7 +38380,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -37982,7 +38393,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 78551));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 78551));
 
 
 /***/ }),
@@ -38563,7 +38974,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -39112,8 +39523,8 @@ const textOrEmpty = (read) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/inputs/etcd.ts
-var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/inputs/etcd.ts + 1 modules
+var etcd = __webpack_require__(91562);
 // EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
 // EXTERNAL MODULE: ./src/inputs/members.ts
@@ -44984,4 +45395,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -21,7 +21,7 @@ exports.modules = {
 
 
 
-const LISTS = ['hosts', 'etcd-args', 'certificate-sans'];
+const LISTS = ['hosts', 'etcd-args', 'systemd-settings', 'certificate-sans'];
 const addCluster = (file, name, values, wave) => {
 	const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
 		const lines = text.split('\n');
@@ -1195,8 +1195,8 @@ var src_message = __webpack_require__(9568);
 var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
-var make_plan = __webpack_require__(69151);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
+var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/plan-kind.ts
@@ -1245,6 +1245,8 @@ var settings_redact = __webpack_require__(79277);
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
 var read_unit = __webpack_require__(39876);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
 // EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit_unit = __webpack_require__(25427);
 // EXTERNAL MODULE: ./src/pki/certificate.ts
@@ -1254,6 +1256,7 @@ var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
 ;// CONCATENATED MODULE: ./src/init/describe.ts
+
 
 
 
@@ -1333,15 +1336,22 @@ const addressingOf = (member, unit, settings) => {
 	return { address: areBothRoutable ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
 };
 const inputsForMember = (desired, member, host, settings) => {
-	const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
+	const systemdSettings = (0,settings_block/* systemdSettingsIn */.UI)(host.service.unit?.text ?? '');
+	const common = {
+		...(host.files.ca?.text && { 'ca-cert': host.files.ca.text }),
+		// A list with a possible secret stays out of the file. The cluster then retains it.
+		'systemd-settings': systemdSettings.some((line) => (0,settings_block/* redactSetting */.eu)(line) !== line)
+			? ''
+			: systemdSettings.join('\n'),
+	};
 	const unit = (0,current_member/* unitTextOf */.X7)(host);
 	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
-		return { inputs: ca, inexpressibleFacts: [] };
+		return { inputs: common, inexpressibleFacts: [] };
 	const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings);
 	return {
 		inputs: {
 			...inputs,
-			...ca,
+			...common,
 			...certificateLifetimeInputs(desired, host),
 			'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
 		},
@@ -2604,4 +2614,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20,8 +20,8 @@ var failure = __webpack_require__(1633);
 var source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
-var make_plan = __webpack_require__(69151);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
+var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -356,8 +356,8 @@ const createLoopGuard = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
-var make_plan = __webpack_require__(69151);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
+var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -854,4 +854,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1481,7 +1481,7 @@ const withTerminalHooks = async (job, work) => {
 	const terminal = {
 		checkNewHosts,
 		afterBootstrap: async ({ ci }) => {
-			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
+			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
 			await recordBootstrap(job.source, ci);
 		},
 	};
@@ -2130,4 +2130,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -129,6 +129,8 @@ const probePlainHttp = async (session, sockets) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
+/* harmony import */ var _etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(93708);
+
 
 
 const recordFacts = (desired, observed, now) => {
@@ -179,6 +181,8 @@ const hideSecretsInText = (text, path) => {
 		return text;
 	if (path.at(-1) === 'lines' && path.at(-2) === 'config')
 		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
+	if (path.at(-1) === 'systemdSettings')
+		return (0,_etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_2__/* .redactSetting */ .eu)(text);
 	const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
 	return isUnit ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(text);
 };
@@ -415,8 +419,8 @@ var external_node_crypto_ = __webpack_require__(77598);
 var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
-var make_plan = __webpack_require__(69151);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
+var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -441,6 +445,8 @@ var cluster_desired = __webpack_require__(90672);
 var observed_host = __webpack_require__(49427);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
 // EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
 // EXTERNAL MODULE: ./src/plan/findings.ts
@@ -456,6 +462,7 @@ var retained_inputs = __webpack_require__(47837);
 // EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
 ;// CONCATENATED MODULE: ./src/plan/warnings/origins.ts
+
 
 
 
@@ -498,11 +505,14 @@ const argsDiffer = (desired, observed) => desired.members.some((member) => (0,dr
 		const running = (0,settings/* runningSettings */.t)(host);
 		return running !== undefined && desired.etcd.args.some(({ name, value }) => running.value(name) !== value);
 	});
+const systemdSettingsDiffer = ({ etcd: { systemdSettings } }, { hosts }) => systemdSettings !== undefined &&
+	hosts.some(({ service: { unit } }) => unit && (0,settings_block/* systemdSettingsIn */.UI)(unit.text).join() !== systemdSettings.join());
 const BOOTSTRAP_INPUTS = [
 	'hosts',
 	'version',
 	'ca-cert',
 	'etcd-args',
+	'systemd-settings',
 	'keep-proxy',
 	'cluster-token',
 	...cluster_desired/* RETAINED_INPUTS */.$A,
@@ -520,6 +530,7 @@ const inputsThatDiffer = (desired, observed) => {
 		...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
 		...(0,findings/* when */.z)(desired.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
 		...(0,findings/* when */.z)(argsDiffer(desired, observed), 'etcd-args'),
+		...(0,findings/* when */.z)(systemdSettingsDiffer(desired, observed), 'systemd-settings'),
 		...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
 		...retainedInputsThatDiffer(desired, observed),
 	];
@@ -697,8 +708,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
-var make_plan = __webpack_require__(69151);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
+var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts
 var approval = __webpack_require__(13192);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -1169,4 +1180,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

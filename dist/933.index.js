@@ -54,8 +54,8 @@ var inputs_source = __webpack_require__(74540);
 var table = __webpack_require__(85541);
 // EXTERNAL MODULE: ./src/cluster/memoize.ts
 var memoize = __webpack_require__(89710);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts
-var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/inputs/etcd.ts + 1 modules
+var etcd = __webpack_require__(91562);
 // EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
 // EXTERNAL MODULE: ./src/inputs/members.ts
@@ -1040,4 +1040,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -158,6 +158,8 @@ inputs:
   etcd-args: >-
     额外的 etcd 启动参数，每行一个，`--flag=value`。它们会覆盖默认的调优参数（`--snapshot-count=50000`、`--auto-compaction-mode=periodic`、`--auto-compaction-retention=1`、`--max-request-bytes=10485760`、`--quota-backend-bytes=8589934592`）。由其他输入控制的参数、可能使
     etcd 暴露或危及数据的参数，以及该版本不支持的参数都会被拒绝。成员已在使用的有风险的参数可以保留。该列表会替换上一次的列表，`none` 表示移除其中的全部参数。不填时，已有集群保留现有参数。
+  systemd-settings: >-
+    写入 etcd 的 unit 文件 `[Service]` 段的设置，每行一个 `Name=value`：环境变量、优先级、资源限制和可写路径，例如 `Environment=GOMEMLIMIT=4GiB`。其他设置会被拒绝。该列表会替换上一次的列表，`none` 表示移除其中的全部设置。不填时，已有集群保留现有设置。
 
   # 健康检查
   health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。如果省略，则为 60 秒，且重启后仍在启动的成员会根据数据库大小获得更多时间。

@@ -300,6 +300,11 @@ inputs:
       data at risk, or if the etcd version does not support it. Members that already run with a risky flag can keep it.
       The list replaces the previous one, and `none` removes all of its flags. If omitted, an existing cluster keeps its
       flags.
+  systemd-settings:
+    description: >-
+      Settings for the `[Service]` section of etcd's unit, one `Name=value` per line: environment variables, priorities,
+      resource limits and writable paths, such as `Environment=GOMEMLIMIT=4GiB`. Other settings are rejected. The list
+      replaces the previous one, and `none` removes all of its settings. If omitted, an existing cluster keeps them.
 
   # Health
   health-timeout:

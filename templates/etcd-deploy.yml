@@ -264,6 +264,12 @@ spec:
         already run with a risky flag can keep it. The list replaces the previous one, and `none` removes all of its
         flags. If omitted, an existing cluster keeps its flags.
       default: ""
+    systemd-settings:
+      description: "Settings for the `[Service]` section of etcd's unit, one `Name=value` per line: environment variables,
+        priorities, resource limits and writable paths, such as `Environment=GOMEMLIMIT=4GiB`. Other settings are
+        rejected. The list replaces the previous one, and `none` removes all of its settings. If omitted, an existing
+        cluster keeps them."
+      default: ""
     health-timeout:
       description: How long to wait for members to become healthy. If omitted, the limit is 60 seconds, and a restarted member
         that is still starting gets more time, depending on the size of its database.
@@ -499,6 +505,7 @@ spec:
     ETCD_DEPLOY_METRICS_URLS: '$[[ inputs.metrics-urls ]]'
     ETCD_DEPLOY_KEEP_PROXY: '$[[ inputs.keep-proxy ]]'
     ETCD_DEPLOY_ETCD_ARGS: '$[[ inputs.etcd-args ]]'
+    ETCD_DEPLOY_SYSTEMD_SETTINGS: { value: '$[[ inputs.systemd-settings ]]', expand: false }
     ETCD_DEPLOY_HEALTH_TIMEOUT: '$[[ inputs.health-timeout ]]'
     ETCD_DEPLOY_MAX_LATENCY: '$[[ inputs.max-latency ]]'
     ETCD_DEPLOY_FAIL_ON: '$[[ inputs.fail-on ]]'

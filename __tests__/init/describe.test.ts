@@ -66,6 +66,7 @@ it.each<InputTexts>([
   { 'keep-proxy': 'true' },
   { 'keep-proxy': 'false', 'etcd-args': '' },
   { 'etcd-args': '--quota-backend-bytes=4294967296\n--log-level=warn' },
+  { 'systemd-settings': 'Environment=GOGC=50\nNice=-5' },
   { 'certificate-days': '3', 'renew-before': '24h' },
 ])('init recovers the inputs %j from a deployed cluster', async (inputs) => {
   expect(await describeDeployed(inputs)).toMatchObject({ inputs, inexpressibleFacts: [] })

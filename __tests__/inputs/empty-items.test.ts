@@ -68,6 +68,7 @@ describe('empty items in any list', () => {
     'client-certificates': ['app=/run/app', deploy],
     'metrics-urls': ['http://0.0.0.0:9379', deploy],
     'etcd-args': ['--max-wals=5', deploy],
+    'systemd-settings': ['Nice=-5', deploy],
     'snapshot-encrypt-to': [AGE, { ...deploy, operation: 'backup', 'snapshot-download': '/run/backups' }],
     'restore-keys': ['/app/', { ...deploy, operation: 'plan-restore', 'restore-from': 'latest' }],
     'fail-on': ['certificates', healthByEndpoints],

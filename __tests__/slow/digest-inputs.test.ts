@@ -64,6 +64,7 @@ const VALUES: Partial<Record<InputName, readonly string[]>> = {
   'metrics-urls': ['http://{address}:9379'],
   'keep-proxy': ['true'],
   'etcd-args': ['--max-txn-ops=256', '--max-txn-ops=512'],
+  'systemd-settings': ['Nice=-5', 'Nice=-6'],
   'reboot-when': ['always'],
   snapshot: ['always', 'never'],
   'snapshot-dir': ['/srv/snapshots'],

@@ -53,6 +53,11 @@ const LISTS: readonly Case[] = [
     ({ etcd }) => etcd.args,
   ],
   ['etcd-args', ['--auth-token=jwt,pub-key=/a/b,sign-method=RS256', '--pre-vote'], ({ etcd }) => etcd.args],
+  [
+    'systemd-settings',
+    ['Environment=A=b', 'Nice=-5', 'ReadWritePaths=/a'],
+    ({ etcd }) => etcd.systemdSettings,
+  ],
   ['snapshot-encrypt-to', AGE, ({ snapshot }) => snapshot, { 'snapshot-download': 'snapshots' }],
   ['archive-sha256', DIGESTS.map((digest, at) => `3.6.${at} ${digest}`), ({ release }) => release],
   [

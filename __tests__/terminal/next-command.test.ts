@@ -56,6 +56,7 @@ it.each([
   ['before-member', 'notify abc'],
   ['download-base-url', 'https://me:abc@127.0.0.1'],
   ['etcd-args', '--initial-cluster-token=abc'],
+  ['systemd-settings', 'Nice=1\nEnvironment=HEADERS=abc'],
 ])('an advised command does not repeat the value of --%s %j', (name, value) => {
   expect(commandAfter(['deploy', 'prod', `--${name}=${value}`], {})).toBe(
     `etcd-deploy deploy prod --${name} @FILE`,

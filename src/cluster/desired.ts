@@ -186,11 +186,20 @@ export interface DesiredEtcd {
   readonly clearsArgs?: true
   /** `etcd-args` is omitted, and `args` was read from the members' units. */
   readonly areArgsRetained?: true
+  /** `Name=value` lines for [Service], sorted by name. Empty for `none`, and absent if omitted. */
+  // A value of Environment= may be secret, so print a line only with `redactSetting`.
+  readonly systemdSettings?: readonly string[]
+  /** `systemd-settings` is omitted, and `systemdSettings` was read from the members' units. */
+  readonly areSystemdSettingsRetained?: true
 }
 
 /** Checks whether the user has set `etcd-args`, to flags or to `none`. */
 export const setsEtcdArgs = ({ args, clearsArgs, areArgsRetained }: DesiredEtcd): boolean =>
   clearsArgs === true || (args.length > 0 && !areArgsRetained)
+
+/** Checks whether the user has set `systemd-settings`, to settings or to `none`. */
+export const setsSystemdSettings = ({ systemdSettings, areSystemdSettingsRetained }: DesiredEtcd): boolean =>
+  systemdSettings !== undefined && !areSystemdSettingsRetained
 
 export interface HealthPolicy {
   /** Milliseconds; undefined: no limit. */

@@ -8,7 +8,7 @@ import { inputFailure, type InputName } from '../inputs/table.js'
 import type { InputTexts } from './types.js'
 
 /** The inputs that are written as lists. Others with several lines, such as digests, are blocks of text. */
-const LISTS: readonly string[] = ['hosts', 'etcd-args', 'certificate-sans']
+const LISTS: readonly string[] = ['hosts', 'etcd-args', 'systemd-settings', 'certificate-sans']
 
 /**
  * Appends a cluster to `clusters`. Returns the new text, and the cluster as parsed from that text. Throws

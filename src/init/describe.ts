@@ -13,6 +13,7 @@ import { isEveryAddress } from '../etcd/settings/in-force.js'
 import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings/settings.js'
 import { locationsOf } from '../etcd/unit/found-start.js'
 import { mainUrl, inputsFromUnit } from '../etcd/unit/read-unit.js'
+import { redactSetting, systemdSettingsIn } from '../etcd/unit/settings-block.js'
 import { isOurUnit } from '../etcd/unit/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
@@ -118,7 +119,7 @@ const addressingOf = (member: Member, unit: string, settings: Settings): Address
 
 /**
  * Returns the inputs that describe one member. An adopted member, which another tool installed, keeps all its
- * settings without inputs, so it yields only `ca-cert`.
+ * flags without inputs, so it yields only `ca-cert` and `systemd-settings`.
  */
 const inputsForMember = (
   desired: Desired,
@@ -126,14 +127,21 @@ const inputsForMember = (
   host: HostObserved,
   settings: Settings,
 ): Description => {
-  const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {}
+  const systemdSettings = systemdSettingsIn(host.service.unit?.text ?? '')
+  const common = {
+    ...(host.files.ca?.text && { 'ca-cert': host.files.ca.text }),
+    // A list with a possible secret stays out of the file. The cluster then retains it.
+    'systemd-settings': systemdSettings.some((line) => redactSetting(line) !== line)
+      ? ''
+      : systemdSettings.join('\n'),
+  }
   const unit = unitTextOf(host)
-  if (managerOf(host) !== 'etcd-deploy') return { inputs: ca, inexpressibleFacts: [] }
+  if (managerOf(host) !== 'etcd-deploy') return { inputs: common, inexpressibleFacts: [] }
   const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings)
   return {
     inputs: {
       ...inputs,
-      ...ca,
+      ...common,
       ...certificateLifetimeInputs(desired, host),
       'keep-proxy': String(inputsFromUnit(unit).keepProxy),
     },

@@ -242,6 +242,8 @@ const mappingProblem = (key: string): readonly [rule: string, example?: string] 
       'must be a list of --flag=value, not a mapping',
       'etcd-args: [--heartbeat-interval=200, --election-timeout=2000]',
     ]
+  if (key === 'systemd-settings')
+    return ['must be a list of Name=value, not a mapping', 'systemd-settings: [Nice=-5, MemoryMax=8G]']
   if (key === 'hosts')
     return [
       'must be a list of addresses, not a mapping',

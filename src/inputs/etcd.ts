@@ -22,6 +22,7 @@ import { isSetToNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
 import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToken } from './parse.js'
+import { readSystemdSettings } from './systemd-settings.js'
 import { bad, good } from './table.js'
 
 const METRICS_INPUT = 'metrics-urls'
@@ -134,8 +135,8 @@ export interface EtcdInputContext {
 }
 
 /**
- * Reads how etcd itself is run: cluster token and state, listeners, `keep-proxy`, `hardening` and
- * `etcd-args`. Reports problems to the form, and returns undefined if a needed value is invalid.
+ * Reads how etcd itself is run: cluster token and state, listeners, `keep-proxy`, `hardening`, `etcd-args`
+ * and `systemd-settings`. Reports problems to the form, and returns undefined if a needed value is invalid.
  */
 export const readEtcdInputs = (
   form: Form,
@@ -157,6 +158,7 @@ export const readEtcdInputs = (
     hardening,
     args: clearsArgs ? [] : readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
     ...(clearsArgs && { clearsArgs }),
+    ...readSystemdSettings(form),
   })
   return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd
 }

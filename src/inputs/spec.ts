@@ -191,6 +191,13 @@ export const INPUTS = {
     commonOptionOf: ['deploy'],
     mayLookLikeKey: true,
   },
+  'systemd-settings': {
+    type: 'list',
+    usedBy: CONFIGURING,
+    inClusterFile: true,
+    mayLookLikeKey: true,
+    hasLiteralDollar: true,
+  },
 
   // Health
   'health-timeout': { type: 'duration', usedBy: [...ROLLING, ...RESTORES, 'health'], inClusterFile: true },

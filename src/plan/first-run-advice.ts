@@ -15,7 +15,15 @@ type ObservedCluster = Observed & { readonly cluster: ClusterObserved }
 
 const ROLL_BACK_SETTINGS_FIRST_ADVICE: AdvisedRun = {
   set: { 'stop-after': '' },
-  asBefore: ['client-port', 'peer-port', 'etcd-args', 'hardening', 'local-http-listener', 'metrics-urls'],
+  asBefore: [
+    'client-port',
+    'peer-port',
+    'etcd-args',
+    'systemd-settings',
+    'hardening',
+    'local-http-listener',
+    'metrics-urls',
+  ],
   isFirst: true,
 }
 

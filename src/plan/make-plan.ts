@@ -41,6 +41,7 @@ import { predictObservedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
 import { blockNewUnsafeFlags } from './unset-inputs/release-and-token.js'
 import { withDroppedFlagWarnings } from './warnings/dropped-flags.js'
+import { withSystemdSettingsWarnings } from './warnings/systemd-settings.js'
 import { withWeaknessWarnings } from './warnings/weaknesses.js'
 
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
@@ -98,6 +99,7 @@ const PASSES: readonly Pass[] = [
   // copied into `steps`.
   ifReady(withRetainedArgsWarning),
   ifReady(withDroppedFlagWarnings),
+  ifReady(withSystemdSettingsWarnings),
   ifReady(withWeaknessWarnings),
   ifReady(withClientNotes),
   ifReady((plan, runDesired, observed, { target, options }) =>

@@ -9,6 +9,7 @@ import {
   redactValue,
   redactText,
 } from '../etcd/settings/redact.js'
+import { redactSetting } from '../etcd/unit/settings-block.js'
 
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationName }
@@ -98,6 +99,7 @@ const hideSecretsIn = (value: unknown, path: readonly string[]): unknown => {
 const hideSecretsInText = (text: string, path: readonly string[]): string => {
   if (text.startsWith('-----BEGIN CERTIFICATE-----')) return text
   if (path.at(-1) === 'lines' && path.at(-2) === 'config') return redactConfigLines(text)
+  if (path.at(-1) === 'systemdSettings') return redactSetting(text)
   const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit')
   return isUnit ? redactUnitLines(text.split('\n')).join('\n') : redactText(text)
 }

@@ -9,6 +9,7 @@ import {
 import { inputsUsedBy } from '../command-line/inputs-used.js'
 import { INPUT_FLAGS, SWITCHES } from '../command-line/arguments.js'
 import { isSecretVariable, redactText } from '../etcd/settings/redact.js'
+import { redactSetting } from '../etcd/unit/settings-block.js'
 import { COMMAND_INPUTS } from '../inputs/clusters-file.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
@@ -97,12 +98,20 @@ const carriesOver = (name: string, from: OperationName, to: OperationName): bool
 const NEVER_SHOWN: readonly string[] = [...MASKED_INPUTS, ...COMMAND_INPUTS, 'cluster-token']
 const MAX_VALUE_LENGTH = 1000
 
+/** Checks that a plan would show each of these lines as it is. */
+const isShownWhole = (settings: string): boolean =>
+  settings
+    .trim()
+    .split('\n')
+    .every((line) => /^\w+=/.test(line) && redactSetting(line) === line)
+
 const canShowValue = (name: string, value: string, redact: Invocation['redact']): boolean => {
   if (value.length > MAX_VALUE_LENGTH || escapeForLog(redactText(redact(value))) !== value) return false
   // The pipe of `@<(command)` no longer exists.
   if (value.startsWith('@')) return !/^@\/(?:dev|proc)\/|\n/.test(value)
   // The words that mark a variable as secret, such as TOKEN or PASS, also mark a flag of etcd.
   if (name === 'etcd-args' && isSecretVariable(value.toUpperCase())) return false
+  if (name === 'systemd-settings' && value.includes('Environment') && !isShownWhole(value)) return false
   const isDigest = isInputName(name) && specOf(name).type === 'digest'
   return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !looksSecret(value))
 }

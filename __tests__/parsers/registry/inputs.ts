@@ -1,4 +1,6 @@
 import { parseProgramArguments } from '../../../src/command-line/arguments.js'
+import { parseUnit } from '../../../src/etcd/unit/parse-unit.js'
+import { systemdSettingsBlock, systemdSettingsIn } from '../../../src/etcd/unit/settings-block.js'
 import { createForm } from '../../../src/inputs/form.js'
 import { itemsWithEmpty, listParser, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'
@@ -34,6 +36,7 @@ import { parsePrefixes } from '../../../src/inputs/prefixes.js'
 import { readEndpoints } from '../../../src/inputs/read.js'
 import { whyNotPem } from '../../../src/inputs/secret-text.js'
 import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
+import { parseSystemdSettings } from '../../../src/inputs/systemd-settings.js'
 import type { Parser as InputParser } from '../../../src/inputs/table.js'
 import { findTerraformMistake } from '../../../src/inputs/terraform-output.js'
 import { isInAnyRange } from '../../../src/runner/proxy.js'
@@ -59,6 +62,17 @@ const input = (
   ...more,
 })
 
+/** Checks that each accepted line is one setting of [Service] in a unit, and is read back from there. */
+const staysInItsLines = (text: string): string | undefined => {
+  const parsed = parseSystemdSettings(text)
+  if (!parsed.ok) return undefined
+  const unit = ['[Service]', ...systemdSettingsBlock(parsed.value), '', '[Install]', 'A=b'].join('\n')
+  const inService = parseUnit(unit).flatMap(({ section, key, value }) =>
+    section === 'Service' ? `${key}=${value}` : [],
+  )
+  return differs('in a unit', [inService, systemdSettingsIn(unit)], [parsed.value, parsed.value])
+}
+
 const form = (text: string) => createForm((name) => (name === 'allow-even-members' ? 'false' : text))
 
 export const INPUTS: readonly Parser[] = [
@@ -69,6 +83,11 @@ export const INPUTS: readonly Parser[] = [
   input({ parseSha256 }, [`sha256:${'aB'.repeat(32)}`], { invariant: again(parseSha256) }),
   input({ parseDefragThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
   input({ durationUpTo: durationUpTo(3_600_000, '60s') }, ['1h30m', '250ms', '1.5s', '99d']),
+  input(
+    { parseSystemdSettings },
+    ['[Service]\nNice=-5 # why\nEnvironment="A=b c" GOGC=50', 'ReadWritePaths=-/a /b\r\n;x\nLimitCORE=0:1G'],
+    { invariant: staysInItsLines },
+  ),
   input({ parseEtcdFlag }, ['--heartbeat-interval=200', '--a b', '-x --y']),
   input(
     { parseHostLine },

@@ -192,6 +192,14 @@ describe('the environment variables of members', () => {
     ])
   })
 
+  it("get the advice to use systemd-settings if they are not etcd's", () => {
+    expect(said(both('GOMEMLIMIT=1GiB'), both('GOMEMLIMIT=1GiB'), having()).warnings).toEqual([
+      expect.stringMatching(
+        /; set it for all members with Environment= in systemd-settings, and remove it elsewhere$/,
+      ),
+    ])
+  })
+
   it.each(['GODEBUG=http2server=0', 'ETCD_QUOTA_BACKEND_BYTES=5', 'GOMAXPROCS=1'])(
     'cause a warning if only one member has %s',
     (text) => {

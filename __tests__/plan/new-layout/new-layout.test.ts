@@ -100,7 +100,7 @@ it('layout: own installs files at the new paths, restarts each member once, and 
   expect([steps, openEnd]).toEqual([undefined, undefined])
   expect(warnings?.slice(0, 2)).toMatchInlineSnapshot(`
     [
-      "etcd-10.0.0.1: its new unit does not set ExecStartPre: put what you still need into a drop-in",
+      "etcd-10.0.0.1: its new unit does not set ExecStartPre: put what you still need into systemd-settings or a drop-in",
       "etcd-10.0.0.1: do not run the tool that set it up again, which would overwrite /etc/systemd/system/etcd.service; the old unit is kept in /var/lib/etcd-deploy/etcd/replaced",
     ]
   `)

@@ -7,6 +7,9 @@ export const NOT_SHOWN = '(not shown)'
 /** Settings of a unit whose value people keep passwords in. */
 const SECRET_SETTING = /^(?:Environment|SetCredential|SetCredentialEncrypted)$/
 
+/** A variable that tunes Go's runtime. A plan shows these, so that a reviewer sees the value. */
+const GO_VARIABLE = /^"?GO(?:DEBUG|GC|MAXPROCS|MEMLIMIT)=[\w=,.]*"?$/
+
 /** A unit's commands other than ExecStart=. Their arguments could be anything. */
 const COMMAND = /^Exec(?:Condition|StartPre|StartPost|Reload|Stop|StopPost)$/
 
@@ -26,6 +29,7 @@ export const redactValue = (name: string, value: string): string => {
   if (value === '') return value
   if (name.startsWith('-')) return SECRET_FLAG.test(name) ? NOT_SHOWN : redactText(value)
   const key = name.replace(/^\[[^\]]*\] /, '')
+  if (key === 'Environment' && value.split(/ +/).every((word) => GO_VARIABLE.test(word))) return value
   if (SECRET_SETTING.test(key)) return NOT_SHOWN
   return COMMAND.test(key) ? redactArguments(value) : redactText(value)
 }

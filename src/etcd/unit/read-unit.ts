@@ -19,6 +19,7 @@ import {
 import { resolveSettings, type Settings } from '../settings/settings.js'
 import { directoryInputs } from './found-start.js'
 import { parseExecStart, parseUnit } from './parse-unit.js'
+import { systemdSettingsIn, withoutSystemdSettings } from './settings-block.js'
 import { ADDRESSES_COMMENT, INHERITED_COMMENT } from './unit.js'
 
 /**
@@ -66,6 +67,7 @@ export const inputsFromUnit = (unitText: string, settings = settingsFromUnit(uni
     localHttpListener: settings.urls('listen-client-urls').includes(`http://127.0.0.1:${client?.port}`),
     hardening: line('ProtectSystem') === 'strict',
     keepProxy: !line('UnsetEnvironment')?.includes('HTTPS_PROXY'),
+    systemdSettings: systemdSettingsIn(unitText),
   }
 }
 
@@ -117,7 +119,7 @@ const metricsInputsFromSettings = (settings: Settings, host: string) => {
   return { metricsPort, metricsUrls }
 }
 
-/** Settings of systemd that give a process its share of the host. Our unit sets none of them. */
+/** Settings of systemd that give a process its share of the host. Our unit has no default for them. */
 export const RESOURCE_SETTING =
   /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/
 
@@ -153,7 +155,7 @@ export const inheritFrom = (
       )
     return { name, value: templates.join(',') }
   })
-  const lines = serviceLines(unitText).filter(({ key }) => RESOURCE_SETTING.test(key))
+  const lines = serviceLines(withoutSystemdSettings(unitText)).filter(({ key }) => RESOURCE_SETTING.test(key))
   return {
     flags,
     urls: urls.filter(({ value }) => value !== ''),

@@ -1,11 +1,13 @@
 import { formatAddressOptions } from '../../cluster/addresses.js'
-import type { Layout, Desired } from '../../cluster/desired.js'
+import { type Desired, lastFlag, type Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { effectiveWalDir, toolPath, parentOf, UNIT_HEADING } from '../../cluster/paths.js'
 import { memberFlags, type FlagOptions, inheritedSettingsOf } from '../flags/flags.js'
 import { PROXY_VARIABLES } from '../settings/environment.js'
 import { execStart } from '../settings/settings.js'
+import { logDirectories, logDirectoryLine } from './log-files.js'
 import { quotePath, quoteWord, parseUnit } from './parse-unit.js'
+import { systemdSettingsBlock } from './settings-block.js'
 
 /**
  * Returns the `[Unit]` lines that keep a member from starting without its WAL (systemd.unit(5),
@@ -28,12 +30,16 @@ export const unitRequiresWal = (unitText: string, layout: Layout): boolean =>
       section === 'Unit' && key === 'AssertPathExists' && value === quotePath(effectiveWalDir(layout)),
   )
 
+/** Returns the directories outside its data directory in which a member writes log files. */
+export const logDirectoriesOf = (desired: Desired, member: Member): readonly string[] =>
+  logDirectories(desired.layout, lastFlag(memberFlags(desired, member), 'log-outputs'))
+
 /**
  * Returns the unit's hardening lines: etcd may only write its own directories and use the network. A line
  * that would hide one of the configured paths is omitted.
  */
-export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
-  const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '')
+export const sandboxLines = ({ layout, etcd }: Desired, logDirs: readonly string[]): readonly string[] => {
+  const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir, ...logDirs]
   const usesNoneOf = (...roots: string[]) =>
     !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
   // etcd creates its first WAL in a sibling of the WAL directory, so it must be able to write the parent.
@@ -47,6 +53,7 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
     ...(capability === '' ? [] : [`AmbientCapabilities=${capability}`]),
     'ProtectSystem=strict',
     `ReadWritePaths=${writable.join(' ')}`,
+    ...logDirs.map(logDirectoryLine),
     ...(usesNoneOf('/home', '/root', '/run/user') ? ['ProtectHome=yes'] : []),
     ...(usesNoneOf('/tmp', '/var/tmp') ? ['PrivateTmp=yes'] : []),
     'PrivateDevices=yes',
@@ -98,6 +105,8 @@ export const isOurUnit = (text: string): boolean => text.split('\n').includes(UN
 export interface UnitOptions extends FlagOptions {
   /** The member has a WAL and must not start without it. False during a bootstrap, a join or a restore. */
   readonly requiresWal: boolean
+  /** The sandbox gets no lines for the directories of log files. */
+  readonly omitsLogDirectories?: boolean
 }
 
 /**
@@ -107,6 +116,9 @@ export interface UnitOptions extends FlagOptions {
  */
 export const renderUnit = (desired: Desired, member: Member, options: UnitOptions): string => {
   const { layout, etcd } = desired
+  const logDirs = options.omitsLogDirectories ? [] : logDirectoriesOf(desired, member)
+  const unlessSet = (name: string, value: string): readonly string[] =>
+    etcd.systemdSettings?.some((line) => line.startsWith(`${name}=`)) ? [] : [`${name}=${value}`]
   return [
     UNIT_HEADING,
     '[Unit]',
@@ -129,15 +141,16 @@ export const renderUnit = (desired: Desired, member: Member, options: UnitOption
     '# A member is ready only once it has a quorum: killing it after 90 s would keep a cluster with few members up',
     '# from ever coming back.',
     'TimeoutStartSec=infinity',
-    'LimitNOFILE=65536',
-    'OOMScoreAdjust=-999',
+    ...unlessSet('LimitNOFILE', '65536'),
+    ...unlessSet('OOMScoreAdjust', '-999'),
     ...(etcd.keepProxy
       ? []
       : [
           '# etcd would connect to its peers by way of a proxy that is set for the whole host.',
           `UnsetEnvironment=${PROXY_VARIABLES.join(' ')}`,
         ]),
-    ...(etcd.hardening ? ['', ...sandboxLines(desired)] : []),
+    ...(etcd.hardening ? ['', ...sandboxLines(desired, logDirs)] : []),
+    ...systemdSettingsBlock(etcd.systemdSettings),
     '',
     '[Install]',
     'WantedBy=multi-user.target',

@@ -56,6 +56,7 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
     version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
     hosts: cluster && listMismatches(desired.members, cluster.members).length > 0,
     'etcd-args': desired.etcd.args.length > 0,
+    'systemd-settings': desired.etcd.systemdSettings?.length,
     'ca-cert': hosts.some(isOfOtherCa),
     'force-new-cluster': desired.forceNewCluster,
     'move-data': desired.moveData,

@@ -149,7 +149,7 @@ const changeInOurLayout = (
       })),
       ...writableUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
     ],
-    notes: [...renewal.notes, ...dropInNotes(host)].map((note) => ofMember(member.name, note)),
+    notes: [...renewal.notes, ...dropInNotes(desired, host)].map((note) => ofMember(member.name, note)),
   }
 }
 
@@ -187,8 +187,13 @@ const dropInFindings = (
         advisedFlags: [],
       }))
 
-const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
-  when(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`)
+const dropInNotes = (
+  { etcd }: TargetState,
+  { service: { dropIns = [] } }: HostObserved,
+): readonly string[] => {
+  const precedence = etcd.systemdSettings?.length ? '; it takes precedence over systemd-settings' : ''
+  return when(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is${precedence}`)
+}
 
 const NO_MOVE_DURING_ROTATION: HostFinding = {
   kind: 'new-address-not-in-certificate',

@@ -1,39 +1,78 @@
-/** What a deploy says if `etcd-args` is omitted, and the cluster has flags from an earlier run. */
-import { type Desired, type EtcdFlag, setsEtcdArgs } from '../../cluster/desired.js'
+/** What a deploy says if `etcd-args` or `systemd-settings` is omitted, and was set in an earlier run. */
+import { type Desired, type EtcdFlag, setsEtcdArgs, setsSystemdSettings } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import { describeSystemdSettings } from '../../etcd/unit/settings-block.js'
 import { blocked } from '../blocked.js'
+import { when } from '../findings.js'
 import { aboutInput, allStages, type Plan, type ReadyPlan } from '../plan.js'
 import { membersWithNewUnit } from '../release/staged-settings.js'
 import { presentMembers } from '../state/present-members.js'
 import { argsByMember, describeFlags } from '../unset-inputs/retained-args.js'
 
-/**
- * Refuses a deploy without `etcd-args` that would change a member's flags if no majority shows the right
- * ones. During a paused rollout, following the majority would either finish the rollout or undo it.
- */
-export const refuseAmbiguousArgs = (plan: ReadyPlan, desired: Desired, observed: Observed): Plan => {
-  if (desired.operation !== 'deploy' || setsEtcdArgs(desired.etcd)) return plan
-  // The run plans again after it has confirmed or rolled back such a change.
-  if (observed.hosts.some((host) => host.unconfirmed)) return plan
-  const members = argsByMember(desired, presentMembers(desired, observed.hosts))
+/** What the members have of an omitted input. `key` is equal for equal values, and may hold secrets. */
+interface OmittedList {
+  readonly input: 'etcd-args' | 'systemd-settings'
+  readonly noun: string
+  readonly members: readonly { readonly member: string; readonly key: string; readonly shown: string }[]
+  /** The key of the value that the run would give to all members. */
+  readonly chosen: string
+}
+
+const omittedLists = (desired: Desired, { hosts }: Observed): readonly OmittedList[] => {
+  const { etcd } = desired
+  const present = presentMembers(desired, hosts)
   const sorted = (args: readonly EtcdFlag[]): string =>
     JSON.stringify(args.toSorted((a, b) => a.name.localeCompare(b.name)))
-  if (new Set(members.map(({ args }) => sorted(args))).size < 2) return plan
-  const others = members.filter(({ args }) => sorted(args) !== sorted(desired.etcd.args))
+  return [
+    ...when(!setsEtcdArgs(etcd), {
+      input: 'etcd-args' as const,
+      noun: 'flags',
+      members: argsByMember(desired, present).map(({ member, args }) => ({
+        member,
+        key: sorted(args),
+        shown: describeFlags(args),
+      })),
+      chosen: sorted(etcd.args),
+    }),
+    ...when(!setsSystemdSettings(etcd), {
+      input: 'systemd-settings' as const,
+      noun: 'settings',
+      members: present.map(({ host, systemdSettings }) => ({
+        member: host.member,
+        key: systemdSettings.join('\n'),
+        shown: describeSystemdSettings(systemdSettings),
+      })),
+      chosen: etcd.systemdSettings?.join('\n') ?? '',
+    }),
+  ]
+}
+
+/**
+ * Refuses a deploy without `etcd-args` or `systemd-settings` that would change a member's list if no majority
+ * shows the right one. During a paused rollout, following the majority would either finish it or undo it.
+ */
+export const refuseAmbiguousArgs = (plan: ReadyPlan, desired: Desired, observed: Observed): Plan => {
+  // The run plans again after it has confirmed or rolled back such a change.
+  if (desired.operation !== 'deploy' || observed.hosts.some((host) => host.unconfirmed)) return plan
   const isPaused = observed.settingsHistories?.some(({ state }) => state === 'staged') === true
   const rewritten = membersWithNewUnit(allStages(plan))
-  const isAmbiguous = isPaused || 2 * others.length >= members.length
-  if (!isAmbiguous || !others.some(({ member }) => rewritten.includes(member))) return plan
-  const each = members.map(({ member, args }) => `${member} has ${describeFlags(args) || 'none'}`)
-  return blocked('etcd-args is not set, and the members have different flags', {
-    findings: [
-      {
-        kind: 'flags-ambiguous',
-        about: aboutInput('etcd-args'),
-        problem: each.join('; '),
-        next: 'set etcd-args to the flags that every member should have, or to none; to start a stopped member and change no flags, set stop-after to 0',
-      },
-    ],
+  const ambiguous = omittedLists(desired, observed).filter(({ members, chosen }) => {
+    const others = members.filter(({ key }) => key !== chosen)
+    return (
+      new Set(members.map(({ key }) => key)).size > 1 &&
+      (isPaused || 2 * others.length >= members.length) &&
+      others.some(({ member }) => rewritten.includes(member))
+    )
+  })
+  const [first] = ambiguous
+  if (first === undefined) return plan
+  return blocked(`${first.input} is not set, and the members have different ${first.noun}`, {
+    findings: ambiguous.map(({ input, noun, members }) => ({
+      kind: 'flags-ambiguous',
+      about: aboutInput(input),
+      problem: members.map(({ member, shown }) => `${member} has ${shown || 'none'}`).join('; '),
+      next: `set ${input} to the ${noun} that every member should have, or to none; to start a stopped member and change no ${noun}, set stop-after to 0`,
+    })),
   })
 }
 

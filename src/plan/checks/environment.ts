@@ -27,6 +27,7 @@ import {
   unitSettings,
 } from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
+import { variablesIn } from '../../etcd/unit/service-settings.js'
 import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
 import { type Message, ofMember } from '../../message.js'
 import { readCertificate } from '../../pki/certificate.js'
@@ -329,10 +330,12 @@ const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_p
  * Warns of those that differ between members, and of harmful GODEBUG settings.
  */
 export const environmentNotesAndWarnings = (desired: Desired, observed: Observed): NotesAndWarnings => {
+  const requested = variablesIn(desired.etcd.systemdSettings).map(({ name }) => name)
+  const isInherited = ({ name }: Variable): boolean => !requested.includes(name)
   const members = desired.members.map((member) => {
     const host = hostOf(observed, member)
-    const next = relevantVariables(nextStartOf(desired, host)?.variables ?? [])
-    const now = runningVariables(host)
+    const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []).filter(isInherited)
+    const now = runningVariables(host)?.filter(isInherited)
     // `now` has the variables of the process (undefined if unknown), and `next` those of the next start.
     return { member: member.name, now, next, used: now ?? next }
   })
@@ -345,10 +348,13 @@ export const environmentNotesAndWarnings = (desired: Desired, observed: Observed
     warnings: [
       ...differing.map((name) => {
         const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
-        return {
-          text: `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
-          advisedFlags: [],
-        }
+        const problem = `the members do not run with the same ${name}: ${values.join(', ')}`
+        return flagForVariable(name) === undefined
+          ? `${problem}; set it for all members with Environment= in systemd-settings, and remove it elsewhere`
+          : {
+              text: `${problem}; set it for all members in etcd-args, and remove the variable`,
+              advisedFlags: [],
+            }
       }),
       ...members.flatMap(({ member, next }) =>
         tlsPolicyWarnings(desired, next).map((warning) => ofMember(member, warning)),

@@ -8,6 +8,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf } from '../../cluster/paths.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
+import { firstSystemdWith, splitSetting } from '../../etcd/unit/service-settings.js'
 import { type HostFinding, when } from '../findings.js'
 import type { HostCheck, HostTask, WorkOnHost } from './space.js'
 
@@ -159,6 +160,22 @@ const systemdVersionCheck: HostCheck = {
   },
 }
 
+/** systemd would start etcd without a setting that it does not know. */
+const systemdSettingsCheck: HostCheck = {
+  name: 'systemd knows the requested settings',
+  blocks: ['bootstrap', 'restart'],
+  find: ({ desired: { etcd }, host: { capabilities } }) => {
+    const version = capabilities?.systemd ?? Infinity
+    return [...new Set(etcd.systemdSettings?.map((line) => splitSetting(line).name))].flatMap((name) =>
+      when(version < firstSystemdWith(name), {
+        kind: 'systemd-too-old',
+        problem: `its systemd ${version} would ignore ${name}=, which needs ${firstSystemdWith(name)}`,
+        next: `set systemd-settings without ${name}=, or use a host with a newer systemd`,
+      }),
+    )
+  },
+}
+
 /** The first systemd that knows UnsetEnvironment=. */
 const UNSET_SINCE = 235
 
@@ -301,6 +318,7 @@ export const REQUIREMENT_CHECKS: readonly HostCheck[] = [
   binariesCheck,
   etcdctlCheck,
   systemdVersionCheck,
+  systemdSettingsCheck,
   unsetCheck,
   arm64Check,
   directoryAccessCheck,

@@ -8,8 +8,11 @@ import { unitPath } from '../../cluster/paths.js'
 import { NOT_SHOWN, redactValue } from '../../etcd/settings/redact.js'
 import { isPositional, parseFlags, groupValues, unitSettings } from '../../etcd/settings/settings.js'
 import { bootstrapMemberId } from '../../etcd/storage/data.js'
+import { logDirectories, logDirectoryLine } from '../../etcd/unit/log-files.js'
 import { parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
-import { unitRequiresWal, renderUnit } from '../../etcd/unit/unit.js'
+import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
+import { withoutSystemdSettings } from '../../etcd/unit/settings-block.js'
+import { isOurUnit, logDirectoriesOf, unitRequiresWal, renderUnit } from '../../etcd/unit/unit.js'
 import { when } from '../findings.js'
 import type { Difference } from '../plan.js'
 import { findListedMember } from '../state/member-list.js'
@@ -183,17 +186,40 @@ export const wantedUnit = (desired: Desired, member: Member): string =>
   renderUnit(desired, member, { requiresWal: true })
 
 /**
+ * Checks whether a member already writes its log files from a sandbox that has no lines for them, as through
+ * a drop-in or a symlink. Such a unit works, so it gets those lines only when the log files move.
+ */
+const logsWithoutSandboxLines = (
+  desired: Desired,
+  member: Member,
+  { service, hasMemberData }: Pick<HostObserved, 'service' | 'hasMemberData'>,
+): boolean => {
+  const wanted = logDirectoriesOf(desired, member)
+  const text = withoutSystemdSettings(service.unit?.text ?? '')
+  if (wanted.length === 0 || !hasMemberData || !isOurUnit(text)) return false
+  const { hardening, dataDir = '', settings } = inputsFromUnit(text)
+  return (
+    hardening &&
+    (service.activeState === 'active' || service.dropIns !== undefined) &&
+    logDirectories({ dataDir }, settings.value('log-outputs')).join() === wanted.join() &&
+    !wanted.every((directory) => text.includes(`\n${logDirectoryLine(directory)}\n`))
+  )
+}
+
+/**
  * Renders the unit for a member's first start, which lacks the condition that the WAL directory exists. The
  * condition stays if the host has data and an interrupted run has added it already.
  */
 export const unitForFirstStart = (
   desired: Desired,
   member: Member,
-  { service, hasMemberData }: Pick<HostObserved, 'service' | 'hasMemberData'>,
+  host: Pick<HostObserved, 'service' | 'hasMemberData'>,
 ): string => {
+  const { service, hasMemberData } = host
   const requiresWal =
     hasMemberData && service.unit !== undefined && unitRequiresWal(service.unit.text, desired.layout)
-  return renderUnit(desired, member, { requiresWal })
+  const omitsLogDirectories = logsWithoutSandboxLines(desired, member, host)
+  return renderUnit(desired, member, { requiresWal, omitsLogDirectories })
 }
 
 /**
@@ -222,7 +248,8 @@ export const unitForExistingMember = (
     retainedFlags.get('initial-cluster-token') ??
     (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
   if (joinedAfterBootstrap(member, token, cluster)) retainedFlags.set('initial-cluster-state', 'existing')
-  return renderUnit(desired, member, { flagOverrides: retainedFlags, requiresWal: true })
+  const omitsLogDirectories = logsWithoutSandboxLines(desired, member, host)
+  return renderUnit(desired, member, { flagOverrides: retainedFlags, requiresWal: true, omitsLogDirectories })
 }
 
 /** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */

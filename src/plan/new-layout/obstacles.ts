@@ -332,9 +332,9 @@ const foreignRenameObstacles = ({ layout }: Desired, { adopted }: AdoptedMember)
 
 /**
  * Reports settings of another tool's member that cannot be copied into our unit: possible secrets and, with
- * `hardening`, a log file. Those that `etcd-args` replaces are skipped.
+ * `hardening`, a log file of another user. Those that `etcd-args` replaces are skipped.
  */
-const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
+const flagObstacles = ({ etcd, layout }: Desired, host: AdoptedMember): readonly HostFinding[] =>
   flagsToInherit(host)
     .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
     .flatMap(({ name, value, source }) => [
@@ -343,11 +343,17 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
         problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
         next: `set --${name} in etcd-args`,
       }),
-      ...when(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
-        kind: 'log-file-in-sandbox',
-        problem: `${source} makes it log to a file, which the sandbox does not allow`,
-        next: `set --${name}=stderr in etcd-args, or hardening to false`,
-      }),
+      ...when(
+        etcd.hardening &&
+          layout.serviceUser !== host.adopted.layout.serviceUser &&
+          /^log-outputs?$/.test(name) &&
+          /(?:^|,)\//.test(value ?? ''),
+        {
+          kind: 'log-file-in-sandbox',
+          problem: `${source} makes it log to a file, which its new user ${layout.serviceUser} may be unable to write`,
+          next: `set --${name}=stderr or --${name}=stderr,/var/log/etcd/etcd.log in etcd-args`,
+        },
+      ),
     ])
 
 const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>

@@ -160,7 +160,7 @@ export const inCurrentLayout = (desired: Desired, { hosts }: Observed): Desired 
   const adopted = hosts.filter(isAdopted)
   const [template] = adopted
   if (template === undefined || hosts.some((host) => managerOf(host) === 'etcd-deploy')) return undefined
-  const { inherited, clearsArgs, ...etcd } = desired.etcd
+  const { inherited, clearsArgs, systemdSettings, areSystemdSettingsRetained, ...etcd } = desired.etcd
   const withRunningUrls = (members: readonly Member[]): readonly Member[] =>
     members.map((member) =>
       withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template),

@@ -11,6 +11,7 @@ import {
   stayingAndLeavingMembers,
   layoutOf,
   setsEtcdArgs,
+  setsSystemdSettings,
 } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -72,8 +73,8 @@ const hasOutdatedRetiredUnit = ({ layout }: Desired, host: HostObserved): boolea
 /**
  * Returns the unit and quota with which a restored member starts, and the files that its host lacks. A
  * restore often has few inputs, so it changes no CA and no file of another tool. An etcd-deploy unit is
- * rewritten only if it is retired and outdated, if the name, address or a port changes, or if `etcd-args` is
- * set.
+ * rewritten only if it is retired and outdated, if the name, address or a port changes, or if `etcd-args` or
+ * `systemd-settings` is set.
  */
 export const planRestoredHost = (
   { desired, observed }: RestoreSituation,
@@ -93,6 +94,7 @@ export const planRestoredHost = (
   const keepsUnit =
     !hasOutdatedRetiredUnit(desired, host) &&
     !setsEtcdArgs(desired.etcd) &&
+    !setsSystemdSettings(desired.etcd) &&
     nextStartValue(host, 'name') === member.name &&
     keepsAddress &&
     nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true

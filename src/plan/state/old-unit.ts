@@ -9,6 +9,7 @@ import { overridePaths, STATE_DIR, unitPath } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
+import { variablesIn } from '../../etcd/unit/service-settings.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
@@ -97,14 +98,18 @@ export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): 
   const keysIn = (text: string) => parseUnit(text).map(({ key }) => key)
   const variablesOf = ({ environment = { given: [] } }: HostObserved) =>
     nextStartVariables(environment).map(({ name }) => name)
-  const remainingNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
+  const remainingNames = [
+    ...keysIn(unit),
+    ...variablesIn(unit.split('\n')).map(({ name }) => name),
+    ...variablesOf(withoutOldUnit(host, to)),
+  ]
   const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
     (name) => !remainingNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'),
   )
   return [
     ...when(
       lostNames.length > 0,
-      `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into a drop-in`,
+      `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into systemd-settings or a drop-in`,
     ),
     adopted.units[0]?.path === unitPath(to)
       ? `do not run the tool that set it up again, which would overwrite ${unitPath(to)}; the old unit is kept in ${STATE_DIR}/${to.serviceName}/replaced`

@@ -46,10 +46,15 @@ export const digestedWrittenInputs = (plan: ReadyPlan, { runDesired, hosts }: Pl
 
 /** Returns the inputs that an interrupted restore must be resumed with, whichever stages are left. */
 export const digestedRestoreInputs = (desired: Desired): object => ({
-  // Retained flags are no input, and the restore itself rewrites the units that they come from.
-  etcd: desired.etcd.areArgsRetained
-    ? { ...desired.etcd, args: [], areArgsRetained: undefined }
-    : desired.etcd,
+  // Retained values are no input, and the restore itself rewrites the units that they come from.
+  etcd: {
+    ...desired.etcd,
+    ...(desired.etcd.areArgsRetained && { args: [], areArgsRetained: undefined }),
+    ...(desired.etcd.areSystemdSettingsRetained && {
+      systemdSettings: undefined,
+      areSystemdSettingsRetained: undefined,
+    }),
+  },
   layout: desired.layout,
   leftOut: desired.unsetInputs,
   // A restore may be finished without a lost host, and compares its members by itself.

@@ -1,8 +1,8 @@
 /** Computes the digest by which `expect-plan` approves a plan. Hashed keys must never be renamed. */
 import type { Desired } from '../../cluster/desired.js'
 import type { TargetState, Target } from '../../cluster/target.js'
+import { renderUnit } from '../../etcd/unit/unit.js'
 import { sha256 } from '../differences/text-diff.js'
-import { wantedUnit } from '../differences/unit.js'
 import type { Plan, ReadyPlan, RunStep } from '../plan.js'
 import { toReportedStage, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
@@ -54,6 +54,9 @@ export const restoreInputsDigest = (desired: Desired): string => hashOf(digested
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
 
+/** The lines for log directories follow from the flags, and not every existing unit has them. */
+const DIGESTED_UNIT = { requiresWal: true, omitsLogDirectories: true }
+
 /** A new fact must be absent by default, or it voids the digests that users have already approved. */
 const digestedFacts = (
   plan: ReadyPlan,
@@ -69,7 +72,7 @@ const digestedFacts = (
   caCertificates: sha256(target.certificates.caPem),
   units: target.members.map((member) => [
     member.name,
-    sha256(wantedUnit({ ...target, etcd: runDesired.etcd }, member)),
+    sha256(renderUnit({ ...target, etcd: runDesired.etcd }, member, DIGESTED_UNIT)),
   ]),
   // A move of data is approved by its directories and by `units`.
   files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))

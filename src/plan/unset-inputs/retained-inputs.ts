@@ -58,6 +58,7 @@ export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired =>
     etcd: {
       ...retainedSettings(resolved, present, unused.metricsPort),
       ...retainedArgs(inputs, present),
+      ...retainedSystemdSettings(inputs, present),
       ...inheritedSettings(resolved, observed, present),
       ...peerPortRestriction(certificates, observed.hosts, present),
     },
@@ -98,8 +99,9 @@ export const withInputsFixedForRun = (
   { hosts }: Pick<Observed, 'hosts'>,
 ): Desired => {
   const { certificates, etcd } = found
-  // The flags of an unconfirmed change may be rolled back before the next observation.
-  const fixesArgs = etcd.areArgsRetained && !hosts.some((host) => host.unconfirmed)
+  // The settings of an unconfirmed change may be rolled back before the next observation.
+  const isSettled = !hosts.some((host) => host.unconfirmed)
+  const { args, areArgsRetained, systemdSettings = [], areSystemdSettingsRetained } = etcd
   const names = stayingAndLeavingMembers(found).map(({ name }) => name)
   return {
     ...withMemberNames(inputs, names),
@@ -107,7 +109,8 @@ export const withInputsFixedForRun = (
     etcd: {
       ...inputs.etcd,
       ...(etcd.inherited && { inherited: etcd.inherited }),
-      ...(fixesArgs && { args: etcd.args, areArgsRetained: true }),
+      ...(isSettled && areArgsRetained && { args, areArgsRetained }),
+      ...(isSettled && areSystemdSettingsRetained && { systemdSettings, areSystemdSettingsRetained }),
     },
     unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
   }
@@ -277,6 +280,18 @@ const retainedSettings = (
     ...(metricsUrls.length > 0 && { metricsUrls }),
     ...(metricsPort !== METRICS_PORT && { metricsPort }),
   }
+}
+
+/** An adopted member keeps its settings in its drop-in instead (etcd/drop-in/merge-overrides.ts). */
+const retainedSystemdSettings = (
+  { etcd }: Desired,
+  present: readonly PresentUnit[],
+): Partial<Desired['etcd']> => {
+  const lists = valuesOf(present, 'systemdSettings')
+  const systemdSettings = mostCommon(lists, lists[0] ?? [])
+  return etcd.systemdSettings || systemdSettings.length === 0
+    ? {}
+    : { systemdSettings, areSystemdSettingsRetained: true }
 }
 
 /**

@@ -4,6 +4,7 @@ import { type Desired, isInputSet, RETAINED_INPUTS, type RetainedInput } from '.
 import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
+import { systemdSettingsIn } from '../../etcd/unit/settings-block.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { when } from '../findings.js'
 import { planKind } from '../plan-kind.js'
@@ -56,12 +57,19 @@ const argsDiffer = (desired: Desired, observed: Observed): boolean =>
     return running !== undefined && desired.etcd.args.some(({ name, value }) => running.value(name) !== value)
   })
 
+const systemdSettingsDiffer = ({ etcd: { systemdSettings } }: Desired, { hosts }: Observed): boolean =>
+  systemdSettings !== undefined &&
+  hosts.some(
+    ({ service: { unit } }) => unit && systemdSettingsIn(unit.text).join() !== systemdSettings.join(),
+  )
+
 /** The inputs that configure a new cluster. */
 const BOOTSTRAP_INPUTS = [
   'hosts',
   'version',
   'ca-cert',
   'etcd-args',
+  'systemd-settings',
   'keep-proxy',
   'cluster-token',
   ...RETAINED_INPUTS,
@@ -90,6 +98,7 @@ const inputsThatDiffer = (desired: Desired, observed: Observed): readonly string
     ...when(isOtherCa, 'ca-cert'),
     ...when(desired.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
     ...when(argsDiffer(desired, observed), 'etcd-args'),
+    ...when(systemdSettingsDiffer(desired, observed), 'systemd-settings'),
     ...when(isOtherProxy, 'keep-proxy'),
     ...retainedInputsThatDiffer(desired, observed),
   ]

@@ -8,7 +8,7 @@ import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { resolveSettings, runningSettings } from '../../etcd/settings/settings.js'
-import { sandboxLines } from '../../etcd/unit/unit.js'
+import { logDirectoriesOf, sandboxLines } from '../../etcd/unit/unit.js'
 import { type Message, ofMember } from '../../message.js'
 import { settingsAfterRun } from '../adopted/differences.js'
 import { certificateNameWarnings } from '../checks/authentication.js'
@@ -25,7 +25,7 @@ const ourUnitWarnings = (desired: Desired, observed: Observed, member: Member): 
   const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
   const sandboxWarnings = !desired.etcd.hardening
     ? [sandboxWarning(/* hasOurUnit */ true)]
-    : sandboxLines(desired).includes('ProtectHome=yes')
+    : sandboxLines(desired, logDirectoriesOf(desired, member)).includes('ProtectHome=yes')
       ? []
       : ['its sandbox does not protect home directories, because one of its directories is among them']
   return [...settingWarnings(resolveSettings({ argv, variables }).knownFlags), ...sandboxWarnings]

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 376;
-exports.ids = [376];
+exports.id = 791;
+exports.ids = [791];
 exports.modules = {
 
 /***/ 1907:
@@ -1686,6 +1686,7 @@ const inputsAskingForChange = (desired, { hosts, cluster }) => {
 		version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
 		hosts: cluster && (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
 		'etcd-args': desired.etcd.args.length > 0,
+		'systemd-settings': desired.etcd.systemdSettings?.length,
 		'ca-cert': hosts.some(isOfOtherCa),
 		'force-new-cluster': desired.forceNewCluster,
 		'move-data': desired.moveData,
@@ -3271,7 +3272,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 			})),
 			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, warning)),
 		],
-		notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, note)),
+		notes: [...renewal.notes, ...dropInNotes(desired, host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, note)),
 	};
 };
 const writableUnitWarnings = ({ layout }, { service }) => {
@@ -3294,7 +3295,10 @@ const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dr
 		next: `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
 		advisedFlags: [],
 	}));
-const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
+const dropInNotes = ({ etcd }, { service: { dropIns = [] } }) => {
+	const precedence = etcd.systemdSettings?.length ? '; it takes precedence over systemd-settings' : '';
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is${precedence}`);
+};
 const NO_MOVE_DURING_ROTATION = {
 	kind: 'new-address-not-in-certificate',
 	problem: 'needs a certificate for its new address, and none is renewed during a CA rotation',
@@ -3870,12 +3874,15 @@ var checks_database = __webpack_require__(5792);
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
+// EXTERNAL MODULE: ./src/etcd/unit/service-settings.ts
+var service_settings = __webpack_require__(63074);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
 /*
  * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
  * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
  * can keep running its cluster. `layout.adopted` is set if a member keeps another tool's unit and paths.
  */
+
 
 
 
@@ -3994,6 +4001,18 @@ const systemdVersionCheck = {
 		});
 	},
 };
+const systemdSettingsCheck = {
+	name: 'systemd knows the requested settings',
+	blocks: ['bootstrap', 'restart'],
+	find: ({ desired: { etcd }, host: { capabilities } }) => {
+		const version = capabilities?.systemd ?? Infinity;
+		return [...new Set(etcd.systemdSettings?.map((line) => (0,service_settings/* splitSetting */.n1)(line).name))].flatMap((name) => (0,findings/* when */.z)(version < (0,service_settings/* firstSystemdWith */.i_)(name), {
+			kind: 'systemd-too-old',
+			problem: `its systemd ${version} would ignore ${name}=, which needs ${(0,service_settings/* firstSystemdWith */.i_)(name)}`,
+			next: `set systemd-settings without ${name}=, or use a host with a newer systemd`,
+		}));
+	},
+};
 const UNSET_SINCE = 235;
 const unsetCheck = {
 	name: 'systemd can unset a variable',
@@ -4096,6 +4115,7 @@ const REQUIREMENT_CHECKS = [
 	binariesCheck,
 	etcdctlCheck,
 	systemdVersionCheck,
+	systemdSettingsCheck,
 	unsetCheck,
 	arm64Check,
 	directoryAccessCheck,
@@ -6200,7 +6220,7 @@ const searchCriteria = (desired, observed, explicit) => {
 
 /***/ }),
 
-/***/ 69151:
+/***/ 71900:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -6265,6 +6285,10 @@ const withRecordedArgs = (plan, runDesired, { hosts }) => {
 
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
@@ -6278,32 +6302,57 @@ var present_members = __webpack_require__(78332);
 
 
 
-const refuseAmbiguousArgs = (plan, desired, observed) => {
-	if (desired.operation !== 'deploy' || (0,cluster_desired/* setsEtcdArgs */.FT)(desired.etcd))
-		return plan;
-	// The run plans again after it has confirmed or rolled back such a change.
-	if (observed.hosts.some((host) => host.unconfirmed))
-		return plan;
-	const members = (0,retained_args/* argsByMember */.Z7)(desired, (0,present_members/* presentMembers */.P6)(desired, observed.hosts));
+
+
+const omittedLists = (desired, { hosts }) => {
+	const { etcd } = desired;
+	const present = (0,present_members/* presentMembers */.P6)(desired, hosts);
 	const sorted = (args) => JSON.stringify(args.toSorted((a, b) => a.name.localeCompare(b.name)));
-	if (new Set(members.map(({ args }) => sorted(args))).size < 2)
+	return [
+		...(0,plan_findings/* when */.z)(!(0,cluster_desired/* setsEtcdArgs */.FT)(etcd), {
+			input: 'etcd-args',
+			noun: 'flags',
+			members: (0,retained_args/* argsByMember */.Z7)(desired, present).map(({ member, args }) => ({
+				member,
+				key: sorted(args),
+				shown: (0,retained_args/* describeFlags */.Jv)(args),
+			})),
+			chosen: sorted(etcd.args),
+		}),
+		...(0,plan_findings/* when */.z)(!(0,cluster_desired/* setsSystemdSettings */.US)(etcd), {
+			input: 'systemd-settings',
+			noun: 'settings',
+			members: present.map(({ host, systemdSettings }) => ({
+				member: host.member,
+				key: systemdSettings.join('\n'),
+				shown: (0,settings_block/* describeSystemdSettings */.eF)(systemdSettings),
+			})),
+			chosen: etcd.systemdSettings?.join('\n') ?? '',
+		}),
+	];
+};
+const refuseAmbiguousArgs = (plan, desired, observed) => {
+	// The run plans again after it has confirmed or rolled back such a change.
+	if (desired.operation !== 'deploy' || observed.hosts.some((host) => host.unconfirmed))
 		return plan;
-	const others = members.filter(({ args }) => sorted(args) !== sorted(desired.etcd.args));
 	const isPaused = observed.settingsHistories?.some(({ state }) => state === 'staged') === true;
 	const rewritten = (0,staged_settings/* membersWithNewUnit */._c)((0,plan_plan/* allStages */.Dk)(plan));
-	const isAmbiguous = isPaused || 2 * others.length >= members.length;
-	if (!isAmbiguous || !others.some(({ member }) => rewritten.includes(member)))
+	const ambiguous = omittedLists(desired, observed).filter(({ members, chosen }) => {
+		const others = members.filter(({ key }) => key !== chosen);
+		return (new Set(members.map(({ key }) => key)).size > 1 &&
+			(isPaused || 2 * others.length >= members.length) &&
+			others.some(({ member }) => rewritten.includes(member)));
+	});
+	const [first] = ambiguous;
+	if (first === undefined)
 		return plan;
-	const each = members.map(({ member, args }) => `${member} has ${(0,retained_args/* describeFlags */.Jv)(args) || 'none'}`);
-	return (0,blocked/* blocked */.Z5)('etcd-args is not set, and the members have different flags', {
-		findings: [
-			{
-				kind: 'flags-ambiguous',
-				about: (0,plan_plan/* aboutInput */.qj)('etcd-args'),
-				problem: each.join('; '),
-				next: 'set etcd-args to the flags that every member should have, or to none; to start a stopped member and change no flags, set stop-after to 0',
-			},
-		],
+	return (0,blocked/* blocked */.Z5)(`${first.input} is not set, and the members have different ${first.noun}`, {
+		findings: ambiguous.map(({ input, noun, members }) => ({
+			kind: 'flags-ambiguous',
+			about: (0,plan_plan/* aboutInput */.qj)(input),
+			problem: members.map(({ member, shown }) => `${member} has ${shown || 'none'}`).join('; '),
+			next: `set ${input} to the ${noun} that every member should have, or to none; to start a stopped member and change no ${noun}, set stop-after to 0`,
+		})),
 	});
 };
 const withRetainedArgsWarning = (plan, { operation, etcd }) => {
@@ -6332,7 +6381,15 @@ var state_versions = __webpack_require__(80572);
 
 const ROLL_BACK_SETTINGS_FIRST_ADVICE = {
 	set: { 'stop-after': '' },
-	asBefore: ['client-port', 'peer-port', 'etcd-args', 'hardening', 'local-http-listener', 'metrics-urls'],
+	asBefore: [
+		'client-port',
+		'peer-port',
+		'etcd-args',
+		'systemd-settings',
+		'hardening',
+		'local-http-listener',
+		'metrics-urls',
+	],
 	isFirst: true,
 };
 const withAdvice = (finding, clause, advice) => ({
@@ -6559,8 +6616,6 @@ var text_diff = __webpack_require__(29529);
 var differences_unit = __webpack_require__(6784);
 // EXTERNAL MODULE: ./src/plan/downtime.ts
 var downtime = __webpack_require__(68578);
-// EXTERNAL MODULE: ./src/plan/findings.ts
-var plan_findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
@@ -7198,7 +7253,7 @@ const inCurrentLayout = (desired, { hosts }) => {
 	const [template] = adopted;
 	if (template === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
 		return undefined;
-	const { inherited, clearsArgs, ...etcd } = desired.etcd;
+	const { inherited, clearsArgs, systemdSettings, areSystemdSettingsRetained, ...etcd } = desired.etcd;
 	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template));
 	const appliesNow = (input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
 	return withCurrent('layout', desired, {
@@ -9097,6 +9152,39 @@ var digest = __webpack_require__(29453);
 var forecast = __webpack_require__(51738);
 // EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
+// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
+var settings_environment = __webpack_require__(53903);
+// EXTERNAL MODULE: ./src/etcd/unit/service-settings.ts
+var service_settings = __webpack_require__(63074);
+;// CONCATENATED MODULE: ./src/plan/warnings/systemd-settings.ts
+
+
+
+
+
+
+
+
+const fileName = (path) => path.slice(path.lastIndexOf('/') + 1);
+const overriddenVariableWarnings = (host, requested) => {
+	const ourFile = (0,current_member/* managerOf */.dM)(host) === 'other-tool' ? foreign_start/* DROP_IN */.Wn : '';
+	const given = (host.environment?.given ?? []).filter(({ kind, file = '' }) => kind === 'file' || (file.endsWith('.conf') && fileName(file) > ourFile));
+	return (0,settings_environment/* nextStartVariables */.fZ)({ given }).flatMap(({ name, value, source }) => (0,plan_findings/* when */.z)(requested.some((variable) => variable.name === name && variable.value !== value), (0,message/* ofMember */.mB)(host.member, `${name} in systemd-settings has no effect, because ${source} sets it; remove it there`)));
+};
+const withSystemdSettingsWarnings = (plan, desired, { hosts }) => {
+	const { systemdSettings = [], areSystemdSettingsRetained } = desired.etcd;
+	if (desired.operation !== 'deploy')
+		return plan;
+	const variables = (0,service_settings/* variablesIn */.DF)(systemdSettings);
+	const warnings = [
+		...(0,plan_findings/* when */.z)(areSystemdSettingsRetained, `systemd-settings is not set, so the members keep ${(0,settings_block/* describeSystemdSettings */.eF)(systemdSettings)}; list the settings that you want there, or set it to none to remove them`),
+		...(0,environment/* tlsPolicyWarnings */.rp)(desired, variables.map((variable) => ({ ...variable, source: 'systemd-settings' }))),
+		// A new layout deletes some of the files that override it now.
+		...(desired.migrateLayout ? [] : hosts).flatMap((host) => overriddenVariableWarnings(host, variables)),
+	];
+	return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
+};
+
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags_flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/unit/unit.ts
@@ -9173,7 +9261,7 @@ const ourUnitWarnings = (desired, observed, member) => {
 	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w4)(observed, member)) ?? {};
 	const sandboxWarnings = !desired.etcd.hardening
 		? [(0,weak_settings/* sandboxWarning */.Y5)(/* hasOurUnit */ true)]
-		: (0,unit/* sandboxLines */.RR)(desired).includes('ProtectHome=yes')
+		: (0,unit/* sandboxLines */.RR)(desired, (0,unit/* logDirectoriesOf */.jR)(desired, member)).includes('ProtectHome=yes')
 			? []
 			: ['its sandbox does not protect home directories, because one of its directories is among them'];
 	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).knownFlags), ...sandboxWarnings];
@@ -9208,6 +9296,7 @@ const withWeaknessWarnings = (plan, desired, observed) => {
  * target is the state that it must reach. The planner plans a step (phases.ts), predicts the state after it
  * (steps/forecast.ts), and repeats until no work is left.
  */
+
 
 
 
@@ -9272,6 +9361,7 @@ const PASSES = [
 	// copied into `steps`.
 	ifReady(withRetainedArgsWarning),
 	ifReady(dropped_flags/* withDroppedFlagWarnings */.W),
+	ifReady(withSystemdSettingsWarnings),
 	ifReady(withWeaknessWarnings),
 	ifReady(withClientNotes),
 	ifReady((plan, runDesired, observed, { target, options }) => planRemainingSteps(runDesired, { plan, target, observed }, options)),
@@ -11761,7 +11851,7 @@ const foreignRenameObstacles = ({ layout }, { adopted }) => {
 		advice: { set: { 'service-name': serviceName }, isFirst: true },
 	});
 };
-const flagObstacles = ({ etcd }, host) => (0,present_members/* flagsToInherit */.es)(host)
+const flagObstacles = ({ etcd, layout }, host) => (0,present_members/* flagsToInherit */.es)(host)
 	.filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
 	.flatMap(({ name, value, source }) => [
 	...(0,findings/* when */.z)((0,present_members/* mayHoldSecret */.dV)({ name, value }), {
@@ -11769,10 +11859,13 @@ const flagObstacles = ({ etcd }, host) => (0,present_members/* flagsToInherit */
 		problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
 		next: `set --${name} in etcd-args`,
 	}),
-	...(0,findings/* when */.z)(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
+	...(0,findings/* when */.z)(etcd.hardening &&
+		layout.serviceUser !== host.adopted.layout.serviceUser &&
+		/^log-outputs?$/.test(name) &&
+		/(?:^|,)\//.test(value ?? ''), {
 		kind: 'log-file-in-sandbox',
-		problem: `${source} makes it log to a file, which the sandbox does not allow`,
-		next: `set --${name}=stderr in etcd-args, or hardening to false`,
+		problem: `${source} makes it log to a file, which its new user ${layout.serviceUser} may be unable to write`,
+		next: `set --${name}=stderr or --${name}=stderr,/var/log/etcd/etcd.log in etcd-args`,
 	}),
 ]);
 const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0,adopted/* startConfigOf */.uk)(host)).all.flatMap(({ name, value, source }) => (0,findings/* when */.z)(name === 'listen-client-http-urls' && value !== '', {
@@ -13444,10 +13537,12 @@ const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(9568);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
+/* harmony import */ var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63074);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+
 
 
 
@@ -13459,12 +13554,12 @@ const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
 const hasOtherPathsOrUser = (unitText, layout) => {
 	const { binDir, caDir, serviceUser, hasOurTlsPaths } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
 	// A unit that was damaged by hand is rewritten by an ordinary restart.
-	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurTlsPaths && binDir !== undefined;
+	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(unitText) && hasOurTlsPaths && binDir !== undefined;
 	return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
 };
 const keepsOurUnit = ({ layout, migrateLayout }, { units, serviceName }) => {
 	const text = units[0]?.unitText ?? '';
-	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) &&
+	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) &&
 		!(migrateLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout))));
 };
 const overridesStartSettings = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
@@ -13473,20 +13568,20 @@ const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.star
 const obsoleteFiles = (host, to) => {
 	const { adopted } = host;
 	const { layout, override: ourFiles } = adopted;
-	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
+	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
 	return [
 		...localDropIns(adopted)
 			.filter(overridesStartSettings)
 			.map(({ path }) => path),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(ourFiles.unitText !== undefined, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(ourFiles.unitText !== undefined, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
 		...(ourFiles.config === undefined ? [] : [ourFiles.config.path]),
 	];
 };
 const withoutOldUnit = (host, to) => {
 	const removed = [
 		...obsoleteFiles(host, to),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
 	];
 	// `given` has the configured variables. Each is set in `file`, which the unit or drop-in `by` refers to.
 	const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !removed.includes(file) && !removed.includes(by));
@@ -13495,20 +13590,24 @@ const withoutOldUnit = (host, to) => {
 };
 const REPLACED_UNIT_KEYS = /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/;
 const oldUnitWarnings = (host, to, unit) => {
-	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'etcd-deploy')
 		return [];
 	const { adopted } = host;
 	const files = adopted.units.filter(({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path));
 	const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
 	const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
-	const remainingNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
+	const remainingNames = [
+		...keysIn(unit),
+		...(0,_etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .variablesIn */ .DF)(unit.split('\n')).map(({ name }) => name),
+		...variablesOf(withoutOldUnit(host, to)),
+	];
 	const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !remainingNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lostNames.length > 0, `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into a drop-in`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(lostNames.length > 0, `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into systemd-settings or a drop-in`),
 		adopted.units[0]?.path === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
 			? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
 			: `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
-	].map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_7__/* .ofMember */ .mB)(host.member, warning));
+	].map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(host.member, warning));
 };
 
 
@@ -13883,10 +13982,10 @@ __webpack_require__.d(__webpack_exports__, {
   uc: function() { return /* binding */ workHash; }
 });
 
+// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
+var unit = __webpack_require__(25427);
 // EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
 var text_diff = __webpack_require__(29529);
-// EXTERNAL MODULE: ./src/plan/differences/unit.ts
-var unit = __webpack_require__(6784);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var plan_stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
@@ -13937,10 +14036,15 @@ const digestedWrittenInputs = (plan, { runDesired, hosts }) => {
 	};
 };
 const digestedRestoreInputs = (desired) => ({
-	// Retained flags are no input, and the restore itself rewrites the units that they come from.
-	etcd: desired.etcd.areArgsRetained
-		? { ...desired.etcd, args: [], areArgsRetained: undefined }
-		: desired.etcd,
+	// Retained values are no input, and the restore itself rewrites the units that they come from.
+	etcd: {
+		...desired.etcd,
+		...(desired.etcd.areArgsRetained && { args: [], areArgsRetained: undefined }),
+		...(desired.etcd.areSystemdSettingsRetained && {
+			systemdSettings: undefined,
+			areSystemdSettingsRetained: undefined,
+		}),
+	},
 	layout: desired.layout,
 	leftOut: desired.unsetInputs,
 	// A restore may be finished without a lost host, and compares its members by itself.
@@ -14014,6 +14118,7 @@ const planDigest = (plan, target, inputs, origin = NO_ORIGIN) => {
 const workHash = (plan, target, inputs) => (0,canonical_json/* hashOf */.q)({ ...digestedFacts(plan, target, inputs), removeOldDataMs: inputs.runDesired.removeOldDataMs });
 const restoreInputsDigest = (desired) => (0,canonical_json/* hashOf */.q)(digestedRestoreInputs(desired));
 const DIGEST_SCHEMA = 2;
+const DIGESTED_UNIT = { requiresWal: true, omitsLogDirectories: true };
 const digestedFacts = (plan, target, { runDesired, hosts }) => ({
 	schema: DIGEST_SCHEMA,
 	clusterId: plan.clusterId ?? '',
@@ -14024,7 +14129,7 @@ const digestedFacts = (plan, target, { runDesired, hosts }) => ({
 	caCertificates: (0,text_diff/* sha256 */.sc)(target.certificates.caPem),
 	units: target.members.map((member) => [
 		member.name,
-		(0,text_diff/* sha256 */.sc)((0,unit/* wantedUnit */.uM)({ ...target, etcd: runDesired.etcd }, member)),
+		(0,text_diff/* sha256 */.sc)((0,unit/* renderUnit */.Bl)({ ...target, etcd: runDesired.etcd }, member, DIGESTED_UNIT)),
 	]),
 	// A move of data is approved by its directories and by `units`.
 	files: ((0,plan_stage/* membersIn */.Jp)(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
@@ -15209,6 +15314,7 @@ const fillUnsetInputs = (inputs, observed) => {
 		etcd: {
 			...retainedSettings(resolved, present, unused.metricsPort),
 			...(0,retained_args/* retainedArgs */.k7)(inputs, present),
+			...retainedSystemdSettings(inputs, present),
 			...inheritedSettings(resolved, observed, present),
 			...peerPortRestriction(certificates, observed.hosts, present),
 		},
@@ -15230,8 +15336,9 @@ const fillUnsetInputsFromUnits = (inputs, unitTexts) => {
 };
 const withInputsFixedForRun = (inputs, found, { hosts }) => {
 	const { certificates, etcd } = found;
-	// The flags of an unconfirmed change may be rolled back before the next observation.
-	const fixesArgs = etcd.areArgsRetained && !hosts.some((host) => host.unconfirmed);
+	// The settings of an unconfirmed change may be rolled back before the next observation.
+	const isSettled = !hosts.some((host) => host.unconfirmed);
+	const { args, areArgsRetained, systemdSettings = [], areSystemdSettingsRetained } = etcd;
 	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
 	return {
 		...withMemberNames(inputs, names),
@@ -15239,7 +15346,8 @@ const withInputsFixedForRun = (inputs, found, { hosts }) => {
 		etcd: {
 			...inputs.etcd,
 			...(etcd.inherited && { inherited: etcd.inherited }),
-			...(fixesArgs && { args: etcd.args, areArgsRetained: true }),
+			...(isSettled && areArgsRetained && { args, areArgsRetained }),
+			...(isSettled && areSystemdSettingsRetained && { systemdSettings, areSystemdSettingsRetained }),
 		},
 		unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
 	};
@@ -15338,6 +15446,13 @@ const retainedSettings = (inputs, present, unusedPort) => {
 		...(metricsUrls.length > 0 && { metricsUrls }),
 		...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
 	};
+};
+const retainedSystemdSettings = ({ etcd }, present) => {
+	const lists = valuesOf(present, 'systemdSettings');
+	const systemdSettings = (0,present_members/* mostCommon */.fA)(lists, lists[0] ?? []);
+	return etcd.systemdSettings || systemdSettings.length === 0
+		? {}
+		: { systemdSettings, areSystemdSettingsRetained: true };
 };
 const inheritedSettings = (desired, { hosts }, present) => {
 	const all = present.flatMap(({ inherited }) => inherited ?? []);
@@ -16327,4 +16442,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');

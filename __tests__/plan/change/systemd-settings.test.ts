@@ -1,0 +1,210 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { parseExecStart, parseUnit } from '../../../src/etcd/unit/parse-unit.js'
+import { inheritFrom } from '../../../src/etcd/unit/read-unit.js'
+import { renderMessage } from '../../../src/message.js'
+import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { recordFacts } from '../../../src/plan/record.js'
+import { membersIn } from '../../../src/plan/stage.js'
+import { restoreInputsDigest } from '../../../src/plan/steps/digest.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/retained-inputs.js'
+import { deploy, readWith, type Texts } from '../../inputs/setting.js'
+import { findingsOf, readyOf, stagesOf } from '../acts.js'
+import { digestFor } from '../digest.fixture.js'
+import { finding } from '../findings.js'
+import * as w from '../fixtures.js'
+
+const MEMORY = 'Environment=GOMEMLIMIT=4GiB'
+const SETTINGS = `${MEMORY}\nNice=-5`
+
+const asking = (text: string, more: Texts = {}): Desired => {
+  const { args, systemdSettings } = readWith({ ...deploy, 'systemd-settings': text, ...more }).desired.etcd
+  return { ...w.desired, etcd: { ...w.desired.etcd, args, ...(systemdSettings && { systemdSettings }) } }
+}
+
+const unitOf = (desired: Desired, at = 0): string => wantedUnit(desired, w.members[at]!)
+
+/** Returns a cluster whose members run with these units. */
+const running = (
+  unitAt: (at: number) => string,
+  service: Partial<HostObserved['service']> = {},
+): Observed => ({
+  ...w.convergedState,
+  hosts: w.convergedState.hosts.map((host, at) => ({
+    ...host,
+    service: { ...host.service, ...service, unit: w.publicFile(unitAt(at)) },
+    process: { ...host.process!, argv: parseExecStart(unitAt(at))! },
+  })),
+})
+
+const having = (...texts: readonly string[]): Observed =>
+  running((at) => unitOf(asking(texts[at] ?? texts[0]!), at))
+
+const withHosts = (observed: Observed, change: Partial<HostObserved>): Observed => ({
+  ...observed,
+  hosts: observed.hosts.map((host) => ({ ...host, ...change })),
+})
+
+const planOf = (observed: Observed, desired = asking('')) =>
+  makePlan(fillUnsetInputs(desired, observed), observed, { now: w.now })
+
+const restarted = (observed: Observed, desired?: Desired) =>
+  membersIn(readyOf(planOf(observed, desired)).stages, 'roll').toSorted()
+
+const warningsOf = (observed: Observed, desired?: Desired) =>
+  (readyOf(planOf(observed, desired)).warnings ?? []).map(renderMessage)
+
+const valuesOf = (unit: string, name: string) =>
+  parseUnit(unit).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? value : []))
+
+describe('systemd-settings in our unit', () => {
+  it('restarts every member, and shows the change', () => {
+    expect(restarted(having(''), asking(SETTINGS))).toEqual(w.names)
+    expect(JSON.stringify(stagesOf(planOf(having(''), asking(SETTINGS))))).toContain(
+      'Environment: (none) -> GOMEMLIMIT=4GiB, Nice: (none) -> -5',
+    )
+  })
+
+  it('replaces a default, and adds to the paths of the sandbox', () => {
+    const unit = unitOf(asking('LimitNOFILE=100000\nReadWritePaths=/srv'))
+    expect(valuesOf(unit, 'LimitNOFILE')).toEqual(['100000'])
+    expect(valuesOf(unit, 'ReadWritePaths')).toEqual(['/var/lib/etcd', '/srv'])
+  })
+
+  it('has nothing to do or to say once the members have the settings', () => {
+    const process = [{ kind: 'process' as const, text: 'GOMEMLIMIT=4GiB', hidden: false }]
+    const plan = readyOf(
+      planOf(withHosts(having(SETTINGS), { environment: { given: [], process } }), asking(SETTINGS)),
+    )
+    expect(plan.stages).toEqual([])
+    expect(JSON.stringify([plan.notes, plan.warnings])).not.toContain('GOMEMLIMIT')
+  })
+
+  it('is part of the digest', () => {
+    const digests = ['Nice=-5', 'Nice=-6', 'Environment=A=b', 'Environment=A=c'].map((text) =>
+      digestFor(planOf(having(''), asking(text)), asking(text)),
+    )
+    expect(new Set(digests).size).toBe(4)
+  })
+
+  it('is retained with a warning if it is omitted', () => {
+    expect(stagesOf(planOf(having(SETTINGS)))).toEqual([])
+    expect(warningsOf(having(SETTINGS))).toEqual([
+      `systemd-settings is not set, so the members keep ${MEMORY} and Nice=-5; list the settings that you want there, or set it to none to remove them`,
+    ])
+  })
+
+  it('reaches a member whose host is blank', () => {
+    const observed = having(SETTINGS)
+    const hosts = observed.hosts.with(2, w.bareHost(w.members[2]!))
+    expect(unitOf(fillUnsetInputs(asking(''), { ...observed, hosts }), 2)).toBe(unitOf(asking(SETTINGS), 2))
+  })
+
+  it('is removed by none', () => {
+    expect(restarted(having(SETTINGS), asking('none'))).toEqual(w.names)
+    expect(unitOf(fillUnsetInputs(asking('none'), having(SETTINGS)))).toBe(unitOf(w.desired))
+  })
+
+  it('corrects a member that differs from the majority, and is refused without one', () => {
+    expect(restarted(having('Nice=1', SETTINGS, SETTINGS))).toEqual([w.names[0]])
+    expect(findingsOf(planOf(having('Nice=1', 'Nice=2', '')))).toMatchObject([
+      { kind: 'flags-ambiguous', next: expect.stringContaining('set systemd-settings to') },
+    ])
+  })
+
+  it('does not retain a line that the input would refuse', () => {
+    const edited = running((at) => unitOf(asking(SETTINGS), at).replace('Nice=-5', 'ExecStartPre=/bin/x'))
+    expect(fillUnsetInputs(asking(''), edited).etcd.systemdSettings).toEqual([MEMORY])
+  })
+
+  it("is not mistaken for another tool's settings, which none could not remove", () =>
+    expect(inheritFrom(`[Service]\nIOWeight=9\n${unitOf(asking(SETTINGS))}`, []).lines).toEqual([
+      'IOWeight=9',
+    ]))
+
+  it('does not change the inputs of an interrupted restore by being retained', () =>
+    expect(restoreInputsDigest(fillUnsetInputs(asking(''), having(SETTINGS)))).toBe(
+      restoreInputsDigest(fillUnsetInputs(asking(''), having(''))),
+    ))
+
+  it('shows no other variable than those of Go', () => {
+    const secret = 'Environment=GOGC=50 HEADERS=hunter22'
+    const desired = fillUnsetInputs(asking(''), having(secret))
+    const { units, ...plan } = readyOf(planOf(having('', secret, secret)))
+    expect(JSON.stringify([plan, recordFacts(desired, having(secret), w.now)])).not.toContain('hunter22')
+  })
+
+  it('is refused on a systemd that would ignore a setting', () => {
+    const old = withHosts(having(''), { capabilities: { lacks: [], closed: [], systemd: 239 } })
+    expect(restarted(old, asking('MemoryMax=4G'))).toEqual(w.names)
+    expect(findingsOf(planOf(old, asking('MemoryMin=1G')))).toContainEqual(
+      finding('systemd-too-old', w.names[0]!, 'MemoryMin=', '240'),
+    )
+  })
+
+  it('warns of a drop-in that overrides a variable', () => {
+    const file = '/etc/systemd/system/etcd.service.d/go.conf'
+    const warningsWith = (text: string) =>
+      warningsOf(
+        withHosts(having(''), {
+          environment: { given: [{ kind: 'unit', file, line: 2, text, hidden: false }] },
+        }),
+        asking(SETTINGS),
+      )
+    expect(warningsWith('GOMEMLIMIT=4GiB')).toEqual([])
+    expect(warningsWith('GOMEMLIMIT=1GiB')).toContain(
+      `${w.names[0]}: GOMEMLIMIT in systemd-settings has no effect, because ${file}, line 2 sets it; remove it there`,
+    )
+  })
+})
+
+describe('a log file in etcd-args', () => {
+  const logging = (path: string) => asking('', { 'etcd-args': `--log-outputs=stderr,${path}` })
+  const addedLines = (path: string) => {
+    const before = unitOf(w.desired).split('\n')
+    return unitOf(logging(path))
+      .split('\n')
+      .filter((line) => !before.includes(line) && !line.startsWith(' '))
+  }
+  const FILE = '/var/log/etcd/etcd.log'
+  /** The unit of a release that left the directory to a drop-in. */
+  const withoutLine = (at: number) => unitOf(logging(FILE), at).replace('LogsDirectory=etcd\n', '')
+
+  it.each([
+    [FILE, ['LogsDirectory=etcd']],
+    ['/var/log/kubernetes/etcd.log', ['ReadWritePaths=/var/log/kubernetes']],
+    ['/var/log/etcd/../x%h/etcd.log', ['ReadWritePaths="/var/log/x%%h"']],
+    ['/etcd.log', ['ReadWritePaths=/etcd.log']],
+    ['/var/lib/etcd/etcd.log', []],
+    ['etcd.log', []],
+    ['/dev/null', []],
+  ])('at %s adds %j to the sandbox', (path, lines) => expect(addedLines(path)).toEqual(lines))
+
+  it('is not hidden by the sandbox', () => {
+    expect(unitOf(logging('/home/logs/etcd.log'))).not.toContain('ProtectHome')
+    expect(unitOf(logging('/tmp/etcd.log'))).not.toContain('PrivateTmp')
+  })
+
+  it('changes no member that writes it, with or without the line', () => {
+    expect(stagesOf(planOf(running(withoutLine), logging(FILE)))).toEqual([])
+    expect(
+      stagesOf(
+        planOf(
+          running((at) => unitOf(logging(FILE), at)),
+          logging(FILE),
+        ),
+      ),
+    ).toEqual([])
+  })
+
+  it('gets its line if the file moves, or if the member is down and has no drop-in', () => {
+    const unitFor = (path: string, service: Partial<HostObserved['service']>) =>
+      unitForExistingMember(logging(path), w.members[0]!, running(withoutLine, service).hosts[0]!, w.cluster)
+    expect(unitFor('/srv/log/etcd.log', {})).toContain('ReadWritePaths=/srv/log\n')
+    expect(unitFor(FILE, { activeState: 'failed' })).toContain('LogsDirectory=etcd\n')
+    expect(unitFor(FILE, { activeState: 'failed', dropIns: ['/a.conf'] })).not.toContain('LogsDirectory')
+  })
+})
