@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'be75e2c6eb76aebeb6fd737cc6e303310d1648ee0f5dac9036d84405b7c27d7a') throw new Error('etcd-deploy was updated during this run; run it again');

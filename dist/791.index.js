@@ -6628,8 +6628,8 @@ var state_hosts = __webpack_require__(7234);
 var moved_members = __webpack_require__(65644);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
-// EXTERNAL MODULE: ./src/plan/members/plan-members.ts
-var plan_members = __webpack_require__(12762);
+// EXTERNAL MODULE: ./src/plan/members/plan-members.ts + 1 modules
+var plan_members = __webpack_require__(79708);
 // EXTERNAL MODULE: ./src/plan/members/membership-change.ts
 var membership_change = __webpack_require__(93956);
 ;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
@@ -11029,7 +11029,7 @@ const describeClonedData = ({ cluster, hosts }, member, { dataIdentity }) => {
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
 /* harmony import */ var _new_address_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78604);
-/* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(12762);
+/* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79708);
 /* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93956);
 
 
@@ -11141,50 +11141,116 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 
 /***/ }),
 
-/***/ 12762:
+/***/ 79708:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   d: function() { return /* binding */ memberChangeFindings; },
-/* harmony export */   v: function() { return /* binding */ planMembers; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_36__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(99422);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84688);
-/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(23623);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61591);
-/* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35163);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
-/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(89757);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(33800);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(30612);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(77913);
-/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51394);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(48720);
-/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(59854);
-/* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(66128);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(27191);
-/* harmony import */ var _stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(5878);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_35__ = __webpack_require__(80572);
-/* harmony import */ var _steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(64581);
-/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(18860);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(49689);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(47712);
-/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(91455);
-/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(93956);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  d: function() { return /* binding */ memberChangeFindings; },
+  v: function() { return /* binding */ planMembers; }
+});
+
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/observed-host.ts
+var observed_host = __webpack_require__(49427);
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var cluster_observed = __webpack_require__(96556);
+// EXTERNAL MODULE: ./src/cluster/status/answers.ts
+var answers = __webpack_require__(51286);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
+var upgrade = __webpack_require__(74593);
+// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
+var unit_unit = __webpack_require__(25427);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
+var lone_member = __webpack_require__(99422);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
+var bootstrap = __webpack_require__(84688);
+// EXTERNAL MODULE: ./src/plan/change/quorum.ts
+var quorum = __webpack_require__(23623);
+// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
+var checks = __webpack_require__(80575);
+// EXTERNAL MODULE: ./src/plan/checks/identity.ts
+var identity = __webpack_require__(61591);
+// EXTERNAL MODULE: ./src/plan/checks/issuer-change.ts
+var issuer_change = __webpack_require__(35163);
+// EXTERNAL MODULE: ./src/plan/checks/links.ts
+var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/plan/checks/plain-listeners.ts
+var plain_listeners = __webpack_require__(89757);
+// EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
+var space = __webpack_require__(33800);
+// EXTERNAL MODULE: ./src/plan/differences/differences.ts
+var differences_differences = __webpack_require__(30612);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
+var choose_cluster = __webpack_require__(51394);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
+var downgrade = __webpack_require__(59854);
+// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
+var point_of_no_return = __webpack_require__(66128);
+// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
+var planned_work = __webpack_require__(32459);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(27191);
+// EXTERNAL MODULE: ./src/plan/stages/snapshot-host.ts
+var snapshot_host = __webpack_require__(5878);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
+var intermediate_targets = __webpack_require__(64581);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
+var release_and_token = __webpack_require__(18860);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
+;// CONCATENATED MODULE: ./src/plan/warnings/missing-drop-ins.ts
+
+
+
+const foreignDropIns = ({ service: { dropIns = [] } }) => dropIns.filter((path) => !/etcd-deploy[^/]*$/.test(path));
+const hasSystemdSettings = ({ service }) => (0,settings_block/* systemdSettingsIn */.UI)(service.unit?.text ?? '').length > 0;
+const missingDropInWarnings = ({ etcd }, oldHosts, newHost) => {
+	const [first = [], ...others] = oldHosts.map(foreignDropIns);
+	// systemd lists no drop-ins of a service that has no unit yet, so the file may be there.
+	const missing = first.filter((path) => others.every((paths) => paths.includes(path)) && !foreignDropIns(newHost).includes(path));
+	const lacksSettings = etcd.systemdSettings === undefined &&
+		oldHosts.length > 0 &&
+		oldHosts.every(hasSystemdSettings) &&
+		!hasSystemdSettings(newHost);
+	return [
+		...missing.map((path) => `does not get ${path}, which all other members have; move its settings to systemd-settings, or make sure that this host has the file too`),
+		...(0,plan_findings/* when */.z)(lacksSettings, 'does not get the systemd settings of the other members; list them in systemd-settings'),
+	].map((warning) => (0,message/* ofMember */.mB)(newHost.member, warning));
+};
+
+// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
+var risks = __webpack_require__(49689);
+// EXTERNAL MODULE: ./src/plan/members/adopted.ts
+var adopted = __webpack_require__(47712);
+// EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
+var networks = __webpack_require__(91455);
+// EXTERNAL MODULE: ./src/plan/members/membership-change.ts
+var membership_change = __webpack_require__(93956);
+;// CONCATENATED MODULE: ./src/plan/members/plan-members.ts
+
 
 
 
@@ -11228,54 +11294,54 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 	return [
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
-		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .desiredFor */ .ER)(desired, member), observed, member)),
-		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member).adopted)
+		...staying.flatMap((member) => stayingMemberFindings((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member)),
+		...(newMembers.some((member) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
 			? existing.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)))
 			: []),
-		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
-		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .desiredFor */ .ER)(desired, member), observed, member, {
+		...(0,links/* linkFindings */.To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
+		...(0,checks/* restartFindings */.Es)(desired, observed),
+		...joining.flatMap(({ member, replaces, addedId }) => (0,bootstrap/* newMemberFindings */.vF)((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member, {
 			// A replaced member, or an interrupted run that already added this one (`addedId`), leaves files.
 			expectsFiles: (replaces ?? addedId) !== undefined,
 		})),
 		...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
-		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...existing, ...newMembers], observed),
-		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_27__/* .joinSourceFindings */ .k8)(desired, observed, existing, newMembers),
+		...(0,bootstrap/* reachabilityFindings */.ei)([...existing, ...newMembers], observed),
+		...(0,networks/* joinSourceFindings */.k8)(desired, observed, existing, newMembers),
 		...takenNameFindings(newMembers, leaving),
-		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_18__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
+		...(joining.length > 0 ? (0,downgrade/* enabledDowngradeFindings */.V7)(observed, 'no new member can start meanwhile') : []),
 		...(joining.length > 0 ? joinReleaseFindings(desired, requestedVersion) : []),
 	];
 };
 const quorumFindings = ({ cluster }, change) => {
-	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .removedFirst */ .n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
-	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
-	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_30__/* .quorumOf */ .NI)(voters)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
+	const down = (0,membership_change/* removedFirst */.n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
+	const voters = (0,answers/* countVoters */.Tu)(cluster?.members ?? []);
+	const [votersLeft, quorum] = [voters - down.length, (0,member/* quorumOf */.NI)(voters)];
+	return (0,plan_findings/* when */.z)(down.length > 0 && votersLeft < quorum, {
 		kind: 'too-few-voters-to-replace',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(...down),
+		about: (0,plan/* aboutMembers */.zp)(...down),
 		problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${votersLeft} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
 		next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
 	});
 };
 const localPeerFindings = (observed, member, newMembers) => {
-	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__/* .isLocalUrl */ .Lr)(peerUrl)))
+	if (newMembers.every(({ peerUrl }) => (0,choose_cluster/* isLocalUrl */.Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
-	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoneMemberUnreachable */ .V)([member], observed);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+	const awaitsRestart = observed.cluster?.members.length === 1 && (0,lone_member/* isLoneMemberUnreachable */.V)([member], observed);
+	return (0,plan_findings/* when */.z)(awaitsRestart || (0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl), {
 		kind: 'peer-url-is-local',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name),
+		about: (0,plan/* aboutMembers */.zp)(member.name),
 		problem: 'accepts peers only on loopback, where new members cannot reach it',
 		next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
 	});
 };
 const stayingMemberFindings = (desired, observed, member) => {
-	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member);
+	const about = (0,plan/* aboutMembers */.zp)(member.name);
+	const host = (0,hosts/* hostOf */.w4)(observed, member);
 	const { activeState } = host.service;
 	const isAnswering = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .desiredFor */ .ER)(desired, member);
-	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .foreignDataFindings */ .jJ)(memberDesired, member, host, observed.cluster));
+	const memberDesired = (0,cluster_desired/* desiredFor */.ER)(desired, member);
+	const foreignData = (0,plan_findings/* withSubject */.t)(about, (0,identity/* foreignDataFindings */.jJ)(memberDesired, member, host, observed.cluster));
 	if (activeState === 'active' && isAnswering)
 		return foreignData;
 	return [
@@ -11284,18 +11350,18 @@ const stayingMemberFindings = (desired, observed, member) => {
 			kind: 'member-down',
 			about,
 			problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_8__/* .differentCaCause */ .Pn)(memberDesired, host, observed.hosts),
+			next: `check its journal and start it (${(0,advised_command/* shell */.vf) `systemctl start ${(0,cluster_desired/* layoutOf */.aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+			...(0,quorum/* differentCaCause */.Pn)(memberDesired, host, observed.hosts),
 			down: true,
 		},
 	];
 };
 const trustFindings = (desired, observed, member, fix) => {
-	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member);
-	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .caNamesMissingFrom */ .p6)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(distrusted.length > 0, {
+	const { files } = (0,hosts/* hostOf */.w4)(observed, member);
+	const distrusted = (0,trust/* caNamesMissingFrom */.p6)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
+	return (0,plan_findings/* when */.z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name),
+		about: (0,plan/* aboutMembers */.zp)(member.name),
 		problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
 		...fix,
 	});
@@ -11311,8 +11377,8 @@ const adviceOnNewCa = (existing, joining) => {
 	const names = listed.map(({ member }) => member.name).join(' and ');
 	const requiredInputs = [
 		'prune',
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(existing.length % 2 === 0, 'allow-even-members'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(existing.length <= 2, 'allow-downtime'),
+		...(0,plan_findings/* when */.z)(existing.length % 2 === 0, 'allow-even-members'),
+		...(0,plan_findings/* when */.z)(existing.length <= 2, 'allow-downtime'),
 	];
 	const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
 		`if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`;
@@ -11333,10 +11399,10 @@ const joinReleaseFindings = (desired, requestedVersion) => {
 		return [];
 	const reason = `new members begin with ${version}, which the others run`;
 	return [
-		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_24__/* .unknownFlagFindings */ .z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
+		...(0,plan_findings/* when */.z)(archive !== '' && !archive.includes('{version}'), {
 			kind: 'archive-of-other-release',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutInput */ .qj)('archive'),
+			about: (0,plan/* aboutInput */.qj)('archive'),
 			problem: `contains etcd ${requestedVersion}, but ${reason}`,
 			next: 'write {version} in its name, or change the release in a run of its own',
 		}),
@@ -11350,10 +11416,10 @@ const planMembers = (requested, observed, change, now) => {
 	const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member));
 	const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts });
 	if (!oldRelease.ok)
-		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', oldRelease));
+		return refuse((0,blocked/* blocked */.Z5)('version is not set, and the members run different releases', oldRelease));
 	const version = versionForNewMembers(requested, observed, change, oldRelease.release.version);
 	// During a CA rotation, new members get the certificate settings of its next step.
-	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_23__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
+	const [certificates = requested.certificates] = (0,intermediate_targets/* caChangeSteps */.k)(requested, oldHosts, now) ?? [];
 	const target = { ...requested, certificates, release: { ...requested.release, version } };
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
@@ -11367,34 +11433,37 @@ const planMembers = (requested, observed, change, now) => {
 			serving: servingLeavers,
 			requestedVersion: requested.release.version,
 		}),
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...servingLeavers]),
-		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name), findings)),
+		...(0,adopted/* unverifiedMemberFindings */.uP)(observed, [...staying, ...servingLeavers]),
+		...joiners.flatMap(({ member, findings = [] }) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings)),
 	];
 	if (findings.length > 0)
-		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
+		return refuse((0,blocked/* blocked */.Z5)('the members cannot be changed now', { findings }));
 	const cluster = observed.cluster;
 	const firstStartHosts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
-	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .copiedFileChanges */ .ui)(member, setup));
+	const files = joiners.flatMap(({ member, setup }) => (0,adopted/* copiedFileChanges */.ui)(member, setup));
 	const warnings = [
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .membershipWarnings */ .iG)(observed, change),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
+		...(0,adopted/* membershipWarnings */.iG)(observed, change),
+		...joiners
+			.filter(({ setup }) => setup?.installation === undefined)
+			.flatMap(({ member }) => missingDropInWarnings(desired, oldHosts, (0,hosts/* hostOf */.w4)(observed, member))),
+		...(0,plan_findings/* when */.z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
-			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member))
-			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_25__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_33__/* .staysInForeignLayout */ .m)(desired, host))),
+			.map((member) => (0,hosts/* hostOf */.w4)(observed, member))
+			.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* staysInForeignLayout */.m)(desired, host))),
 	];
 	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map((member) => ({
 		member,
-		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member),
+		host: (0,hosts/* hostOf */.w4)(observed, member),
 		isLeader: cluster.statuses?.some((status) => status.member === member.name && status.isLeader) === true,
 	}));
 	const snapshotSource = requested.snapshot.when === 'never'
 		? undefined
-		: (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__/* .memberForSnapshot */ .Cd)(snapshotCandidates, (one) => (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__/* .snapshotStorageFindings */ .uW)(desired, observed, one));
-	const obstacles = snapshotSource ? (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__/* .snapshotStorageFindings */ .uW)(desired, observed, snapshotSource) : [];
+		: (0,snapshot_host/* memberForSnapshot */.Cd)(snapshotCandidates, (one) => (0,snapshot_host/* snapshotStorageFindings */.uW)(desired, observed, one));
+	const obstacles = snapshotSource ? (0,snapshot_host/* snapshotStorageFindings */.uW)(desired, observed, snapshotSource) : [];
 	if (obstacles.length > 0)
-		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('no host can store the snapshot before the members change', { findings: obstacles }));
-	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .describeMembershipChange */ .WC)(cluster.members, change);
-	const clientEffects = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .endpointEffects */ .y9)(cluster.members, change);
+		return refuse((0,blocked/* blocked */.Z5)('no host can store the snapshot before the members change', { findings: obstacles }));
+	const description = (0,membership_change/* describeMembershipChange */.WC)(cluster.members, change);
+	const clientEffects = (0,membership_change/* endpointEffects */.y9)(cluster.members, change);
 	return {
 		desired,
 		plan: {
@@ -11404,8 +11473,8 @@ const planMembers = (requested, observed, change, now) => {
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
 			...(clientEffects.length > 0 && { clientEffects }),
-			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .planStages */ .VC)({
-				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
+			stages: (0,planners/* planStages */.VC)({
+				...planned_work/* NO_WORK */.I,
 				desired,
 				observed,
 				skipsVerify: true,
@@ -11415,11 +11484,11 @@ const planMembers = (requested, observed, change, now) => {
 				},
 				membership: { ...change, firstStartHosts },
 			}),
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
+			...(0,plan/* clusterSummary */.rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
-				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_14__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member))),
-				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
+				...joining.flatMap(({ member }) => (0,space/* storageNotes */.TA)((0,hosts/* hostOf */.w4)(observed, member), (0,cluster_desired/* layoutOf */.aH)(desired, member))),
+				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,plan_findings/* when */.z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,advised_command/* shell */.vf) `systemctl disable --now ${(0,cluster_desired/* layoutOf */.aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
 	};
@@ -11430,55 +11499,55 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 		...leaving.flatMap(({ id, isServing }) => (isServing ? [] : id)),
 	];
 	const present = observed.cluster.members.filter(({ id }) => !absentIds.includes(id));
-	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
+	return (0,membership_change/* joiningFlags */.U6)(present, joining).map((joinFlags, index) => {
 		const joiner = { ...joining[index], joinFlags };
-		const planned = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .planSetup */ .dx)(desired, observed, { ...joiner, now });
-		return { ...joiner, ...(planned ?? { findings: (0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_13__/* .inheritedListenerFindings */ .$)(desired, joiner.member) }) };
+		const planned = (0,adopted/* planSetup */.dx)(desired, observed, { ...joiner, now });
+		return { ...joiner, ...(planned ?? { findings: (0,plain_listeners/* inheritedListenerFindings */.$)(desired, joiner.member) }) };
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const observedHost = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member);
+	const observedHost = (0,hosts/* hostOf */.w4)(observed, member);
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...observedHost, process: undefined } : observedHost;
 	if (setup) {
 		const unit = { member: member.name, text: '', adoptedSetup: setup };
-		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .setupDifferences */ .My)(desired, member, setup) };
+		return { member, host, unit, differences: (0,adopted/* setupDifferences */.My)(desired, member, setup) };
 	}
 	const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]));
 	// The final unit refuses to start without a WAL. The one for the first start cannot, as there is none yet.
-	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides, requiresWal });
+	const render = (requiresWal) => (0,unit_unit/* renderUnit */.Bl)(desired, member, { flagOverrides, requiresWal });
 	const unit = { member: member.name, firstStartText: render(false), text: render(true) };
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_15__/* .differencesOf */ .g6)(desired, member, host, {
+	const differences = (0,differences_differences/* differencesOf */.g6)(desired, member, host, {
 		phase: 'starting',
 		unit: unit.firstStartText,
 		now,
-	}).filter(({ aspect }) => aspect !== 'certificate' || !(0,_checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_11__/* .mustKeepCertificate */ .f)(desired, observed, member, now));
+	}).filter(({ aspect }) => aspect !== 'certificate' || !(0,issuer_change/* mustKeepCertificate */.f)(desired, observed, member, now));
 	return { member, host, unit, differences };
 };
 const runningRelease = (requested, observed) => {
 	const { release } = requested;
-	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_35__/* .currentVersionOf */ .dd)(host, observed.cluster)));
-	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_36__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
-		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_24__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
+	const version = (0,cluster_version/* lowestVersion */.fN)(observed.hosts.map((host) => (0,versions/* currentVersionOf */.dd)(host, observed.cluster)));
+	return (release.version === '' && !(0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts)) || version === ''
+		? (0,release_and_token/* releaseOfCluster */.bY)({ ...requested, release: { ...release, version: '' } }, observed)
 		: { ok: true, release: { ...release, version }, logLine: '' };
 };
 const versionForNewMembers = (requested, observed, { joining }, runningVersion) => {
 	const { release, stopAfter } = requested;
 	if (joining.length === 0 || release.version === '')
 		return runningVersion;
-	const { minor, isMinorGuessed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_19__/* .oldestAcceptedMinor */ .U7)(requested, observed);
-	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(release.version) === minor && !isMinorGuessed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_35__/* .isDowngradeEnabled */ .tc)(observed);
+	const { minor, isMinorGuessed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(requested, observed);
+	const isAccepted = (0,cluster_version/* minorOf */.Hs)(release.version) === minor && !isMinorGuessed && !(0,versions/* isDowngradeEnabled */.tc)(observed);
 	const patches = joining
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
-		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_35__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member)))
-		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(runningVersion));
+		.map(({ member }) => (0,versions/* installedVersion */.nU)((0,hosts/* hostOf */.w4)(observed, member)))
+		.filter((version) => (0,cluster_version/* minorOf */.Hs)(version) === (0,cluster_version/* minorOf */.Hs)(runningVersion));
 	// Checks as if one member still ran X.Y.0 of `to`, which keeps the cluster version at X.Y.
-	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
-		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
+	const isSafe = (to) => (0,upgrade/* checkUpgrade */.l2)({
+		from: [runningVersion, `${(0,cluster_version/* minorOf */.Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
 		flags: [],
 	}).ok;
-	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
+	return (0,cluster_version/* lowestVersion */.fN)([runningVersion, ...[...(0,plan_findings/* when */.z)(isAccepted, release.version), ...patches].filter(isSafe)]);
 };
 
 
@@ -16442,4 +16511,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c033b5f6b72b69f6a46498888396f4e5a013838fd6e624666feaa3e563fc4bd0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'be75e2c6eb76aebeb6fd737cc6e303310d1648ee0f5dac9036d84405b7c27d7a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -47,6 +47,7 @@ import {
   releaseOfCluster,
   type ResolvedRelease,
 } from '../unset-inputs/release-and-token.js'
+import { missingDropInWarnings } from '../warnings/missing-drop-ins.js'
 import { riskWarnings } from '../warnings/risks.js'
 import {
   copiedFileChanges,
@@ -280,6 +281,9 @@ export const planMembers = (
   const files = joiners.flatMap(({ member, setup }) => copiedFileChanges(member, setup))
   const warnings = [
     ...membershipWarnings(observed, change),
+    ...joiners
+      .filter(({ setup }) => setup?.installation === undefined)
+      .flatMap(({ member }) => missingDropInWarnings(desired, oldHosts, hostOf(observed, member))),
     ...when(
       requested.stopAfter !== undefined && joining.length > 0,
       `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`,
