@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'be75e2c6eb76aebeb6fd737cc6e303310d1648ee0f5dac9036d84405b7c27d7a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1396,26 +1396,28 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */   q0: function() { return /* binding */ describeNewDropIn; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(16918);
+/* unused harmony export planDropIns */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(9568);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(9568);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
 /* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(89757);
 /* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
 /* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
 /* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(80572);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(80572);
 /* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
 /* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
 /* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
@@ -1442,12 +1444,18 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 
 
 
-const planDropIns = (desired, member, host, runningVersion) => {
+
+const planDropIns = (desired, member, host, currentVersion, clusterVersion = '') => {
 	const { layout, release, etcd } = desired;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startConfigOf */ .uk)(host);
+	const installed = host.binaries.etcd?.version || currentVersion;
+	const reached = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_18__/* .highestVersion */ .t)([currentVersion, clusterVersion]) ?? '';
+	const lostVersion = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_18__/* .compareMinors */ .I2)(installed, reached) < 0 ? reached : undefined;
+	const runningVersion = lostVersion ? installed : currentVersion;
 	const common = {
 		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dir,
 		runningVersion,
+		lostVersion,
 		adviceSuffix: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .migrationAdviceSuffix */ .eN)(host),
 	};
 	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
@@ -1459,8 +1467,8 @@ const planDropIns = (desired, member, host, runningVersion) => {
 		clearsArgs: etcd.clearsArgs,
 		peerFlags: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined,
 		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__/* .tlsRequestFor */ .E8)(desired, host),
-		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
-		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isInputSet */ .Zu)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
+		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .isInputSet */ .Zu)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
 	});
 	return { requested, baseline: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...common, version: runningVersion }) };
 };
@@ -1471,7 +1479,7 @@ const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFinger
 	(requested.removesSnapshotCount === true &&
 		desired.release.version !== '' &&
 		!desired.release.isRetained) ||
-	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isInputSet */ .Zu)(desired, input));
+	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .isInputSet */ .Zu)(desired, input));
 const settingsAfterRun = (desired, member, host, runningVersion) => {
 	// The last step of a migration to TLS: `peers` moves the peers to TLS, and `close` also ends plain HTTP.
 	const finalTlsStep = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
@@ -1502,23 +1510,25 @@ const restartCausesOf = ({ layout, release: { version } }, host, runningVersion,
 		causes.set('process', [`its binary is ${version}, which it does not run yet`]);
 	return causes;
 };
-const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(!hasMemberData, {
+const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(!hasMemberData, {
 	kind: 'data-missing',
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
 });
-const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: readdressed = [] }) => {
+const adoptedChange = (desired, observed, member, host, { now, moved: readdressed = [] }) => {
 	const { release } = desired;
+	const { cluster, hosts } = observed;
 	const status = cluster?.statuses?.find((one) => one.member === member.name);
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_20__/* .currentVersionOf */ .dd)(host, cluster);
-	const { requested, baseline } = planDropIns(desired, member, host, version || release.version);
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .currentVersionOf */ .dd)(host, cluster);
+	const { requested, baseline } = planDropIns(desired, member, host, version || release.version, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .clusterVersionOf */ .ut)(observed));
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
 	const dropInPlan = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
 	const restartCauses = restartCausesOf(desired, host, version, dropInPlan);
 	const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE);
 	if (addressReasons.length > 0)
 		restartCauses.set('address', addressReasons);
-	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
+	const overridden = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .whyStartIsUnsafe */ .fR)(observed, host) === undefined ? undefined : requested.overridden;
+	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host, overridden), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
 	const dropInMessages = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .dropInRemarks */ .q0)(host, version, dropInPlan ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_15__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
@@ -1534,7 +1544,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: 
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
 	const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool];
 	const peerFlags = desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined;
-	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_21__/* .ofMember */ .mB)(member.name, message);
+	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_22__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
@@ -1545,7 +1555,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: 
 		version,
 		restartCauses,
 		fileFixReasons: [],
-		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(lacksTool, `there is no ${tool}`),
+		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(lacksTool, `there is no ${tool}`),
 		renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
 		findings: [
 			...adoptedDataFindings(desired, host),
@@ -1566,7 +1576,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: 
 			})),
 			...dropInMessages.warnings,
 			...renewal.warnings,
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(peerFlags !== undefined && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_22__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(peerFlags !== undefined && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_23__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .adoptedUnitWarnings */ .hV)(desired, host),
 		].map(withMember),
 		notes: [...dropInMessages.notes, ...renewal.notes].map(withMember),
@@ -9575,7 +9585,8 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 const planSetup = (desired, observed, joiner) => {
 	const { member, joinFlags, now } = joiner;
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w4)(observed, member);
-	const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .chooseModelMember */ .vI)(desired, observed.hosts);
+	const chosen = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .chooseModelMember */ .vI)(desired, observed.hosts);
+	const model = chosen && (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .modelForHost */ .Pq)(desired, chosen, host);
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
 		return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
 	if (desired.layout.adopted === undefined)
@@ -9782,6 +9793,7 @@ const membershipWarnings = (observed, change) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Pq: function() { return /* binding */ modelForHost; },
 /* harmony export */   RS: function() { return /* binding */ isCertificateValidFor; },
 /* harmony export */   Tb: function() { return /* binding */ withPortableOwner; },
 /* harmony export */   VA: function() { return /* binding */ blankHostFindings; },
@@ -9790,19 +9802,25 @@ const membershipWarnings = (observed, change) => {
 /* harmony export */   n3: function() { return /* binding */ predictNewHostFacts; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67208);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14839);
-/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48436);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39175);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(61114);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
+/* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59359);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(14839);
+/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48436);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(39175);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51738);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
+
+
+
 
 
 
@@ -9818,15 +9836,33 @@ const membershipWarnings = (observed, change) => {
 
 
 const pathFactAt = (host, path) => host?.paths?.find((fact) => fact.path === path);
+const modelForHost = ({ release: { version } }, model, host) => {
+	const { layout } = model.host.adopted;
+	const found = pathFactAt(host, layout.adopted.program)?.content.trim() ?? '';
+	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_15__/* .parseVersion */ .ot)(found) === undefined || found === version)
+		return model;
+	const program = `${layout.binDir}/etcd`;
+	const spec = { dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dir, runningVersion: version, version, program };
+	const { files } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(model.host), spec);
+	if (files === undefined)
+		return model;
+	const changed = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_13__/* .withDropIn */ .V)(model.host, {
+		member: model.member.name,
+		text: files.dropIn,
+		config: files.config,
+	});
+	const adopted = { ...changed.adopted, layout: { ...layout, adopted: { ...layout.adopted, program } } };
+	return { ...model, host: { ...changed, adopted } };
+};
 const withPortableOwner = ({ path, mode, owner, group }) => {
 	const nameOrRoot = (name) => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name);
 	return { path, mode, owner: nameOrRoot(owner), group: nameOrRoot(group) };
 };
 const isCertificateValidFor = (member, pem, caPem, now) => {
-	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
-	if (certificate === undefined || !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .coversAddress */ .x1)(certificate, member.address))
+	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_6__/* .readCertificate */ .w$)(pem);
+	if (certificate === undefined || !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .coversAddress */ .x1)(certificate, member.address))
 		return false;
-	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
+	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_8__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_8__/* .isTrustedBy */ .Z8)(pem, caPem));
 };
 const tlsFilesByPort = ({ model: { host }, layout: { adopted } }) => ['server', 'peer']
 	.map((port) => ({
@@ -9843,7 +9879,7 @@ const uniqueBy = (all, keyOf) => [
 ];
 const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
 const certificatesToIssue = (copy) => uniqueBy(tlsFilesByPort(copy), ({ certificate }) => certificate.path).flatMap((port) => {
-	const request = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .certificateRequestForNewMember */ .mC)(copy.desired, copy.model, copy, port.role);
+	const request = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .certificateRequestForNewMember */ .mC)(copy.desired, copy.model, copy, port.role);
 	if (request === undefined || hasCertificateAndKey(copy.host, port))
 		return [];
 	// A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
@@ -9852,24 +9888,24 @@ const certificatesToIssue = (copy) => uniqueBy(tlsFilesByPort(copy), ({ certific
 	return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request };
 });
 const rewrittenStartFiles = ({ model: { host }, flags }) => {
-	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startFiles */ .Ew)(host);
-	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .nextStartSettings */ .rN)(host);
+	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .startFiles */ .Ew)(host);
+	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .nextStartSettings */ .rN)(host);
 	const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
 	const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
 	// Only our drop-in enables the TLS that etcd-deploy added. The other tool's files must work without it.
-	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutDropInTls */ .u3)(host, flags));
+	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .withoutDropInTls */ .u3)(host, flags));
 	const file = (path, content) => ({
 		...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
 		content,
 	});
 	return [
-		...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
+		...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
 		...units.map(({ path, text }, index) => {
 			// A unit that asserts that the member's data exists could not start on a blank host.
-			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataPathChecks */ .rT)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? addedFlags : []);
+			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .withoutDataPathChecks */ .rT)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? addedFlags : []);
 			// etcd-deploy's drop-in records the metrics URLs that were requested for its member.
-			const isRecorded = metricsUrls !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
-			return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWord */ .XW)(metricsUrls)) : changed);
+			const isRecorded = metricsUrls !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurOverrideFile */ .bA)({ path });
+			return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW)(metricsUrls)) : changed);
 		}),
 	];
 };
@@ -9879,7 +9915,7 @@ const planFilesOfBlankHost = (copy, directories) => {
 	const caFiles = uniqueBy(tlsFilesByPort(copy), ({ ca }) => ca.path)
 		.filter(({ ca }) => ca.path !== '' && pathFactAt(host, ca.path) === undefined)
 		.map(({ ca, caPem }) => ({ ...withPortableOwner(ca), content: caPem }));
-	const environmentFiles = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .environmentPaths */ .Wp)(model.host)
+	const environmentFiles = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .environmentPaths */ .Wp)(model.host)
 		.flatMap((path) => pathFactAt(model.host, path) ?? [])
 		.map(withPortableOwner);
 	const files = rewrittenStartFiles(copy);
@@ -9899,7 +9935,7 @@ const planFilesOfBlankHost = (copy, directories) => {
 		pairs,
 		caFiles,
 		environmentFiles,
-		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutDropInTls */ .u3)(model.host, flags),
+		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .withoutDropInTls */ .u3)(model.host, flags),
 		...(etcdctlRole && {
 			etcdctlPair: { CERT: tls[`${etcdctlRole}Certificate`].path, KEY: tls[`${etcdctlRole}Key`].path },
 		}),
@@ -9907,17 +9943,17 @@ const planFilesOfBlankHost = (copy, directories) => {
 	};
 };
 const whyNotCopyable = ({ model: { host }, flags }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startsEtcd */ .eR)(host), 'its unit starts a script'),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
-	...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .environmentPaths */ .Wp)(host).flatMap((path) => /[%*?[]/.test(path) ? `${path} names other files on each host` : []),
-	...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startFiles */ .Ew)(host).configs.flatMap(({ path, text }) => (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flags) ? [] : `${path} cannot be edited`),
-	...flags.flatMap(({ name, value }) => ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value) ? [] : `--${name} has special characters`)),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!(0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .startsEtcd */ .eR)(host), 'its unit starts a script'),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+	...(0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .environmentPaths */ .Wp)(host).flatMap((path) => /[%*?[]/.test(path) ? `${path} names other files on each host` : []),
+	...(0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .startFiles */ .Ew)(host).configs.flatMap(({ path, text }) => (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .editConfigText */ .kJ)(text, flags) ? [] : `${path} cannot be edited`),
+	...flags.flatMap(({ name, value }) => ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainValue */ .YJ)(value) ? [] : `--${name} has special characters`)),
 	...(host.paths ?? []).flatMap(({ path, isUnsafe }) => isUnsafe ? `${path} is behind a link that a user can change` : []),
 ];
 const whyCertificateNotIssuable = (copy, { pem, caPem, certificate, key, ca }) => {
 	const { issuerPem, caPem: inputCaPem } = copy.desired.certificates;
-	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
-	const why = leaf ? (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__/* .whyNotReissuable */ .p)(leaf) : 'cannot be read';
+	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_6__/* .readCertificate */ .w$)(pem);
+	const why = leaf ? (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_7__/* .whyNotReissuable */ .p)(leaf) : 'cannot be read';
 	if (why !== undefined)
 		return `the certificate of ${copy.model.member.name} ${why}`;
 	const sharesKey = tlsFilesByPort(copy).some((other) => other.key.path === key.path && other.certificate.path !== certificate.path);
@@ -9926,9 +9962,9 @@ const whyCertificateNotIssuable = (copy, { pem, caPem, certificate, key, ca }) =
 	// A plan is often made in a job that does not have the key.
 	if (issuerPem === undefined && copy.desired.mode === 'do')
 		return 'neither ca-key nor ca-sign-command is set';
-	if (caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)((issuerPem ?? '') + inputCaPem, caPem))
+	if (caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_8__/* .isTrustedBy */ .Z8)((issuerPem ?? '') + inputCaPem, caPem))
 		return `${ca.path} does not trust the CA in ca-cert`;
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, inputCaPem) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isFromSameAuthority */ .qW)(pem, copy.desired.certificates, caPem)
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_8__/* .isTrustedBy */ .Z8)(pem, inputCaPem) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_8__/* .isFromSameAuthority */ .qW)(pem, copy.desired.certificates, caPem)
 		? undefined
 		: `the certificate of ${copy.model.member.name}, which is its model, does not come from the CA in ca-cert`;
 };
@@ -9941,17 +9977,17 @@ const newMemberTlsFindings = (copy, port) => {
 	const { host, member, now } = copy;
 	const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)];
 	const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(copy, port);
-	const isWrongCa = ca && ca.content !== port.caPem && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(port.pem, ca.content);
+	const isWrongCa = ca && ca.content !== port.caPem && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_8__/* .isTrustedBy */ .Z8)(port.pem, ca.content);
 	const isInvalid = certificate &&
 		!(hasCertificateAndKey(host, port) && isCertificateValidFor(member, certificate.content, port.caPem, now));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(why !== undefined, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(why !== undefined, {
 			kind: 'new-pair-not-issuable',
 			problem: `cannot get ${port.certificate.path}, because ${why}`,
 			next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isWrongCa, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isInvalid, fileInTheWayFinding(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(isWrongCa, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(isInvalid, fileInTheWayFinding(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`)),
 	];
 };
 const blankHostFindings = (copy) => {
@@ -9963,14 +9999,14 @@ const blankHostFindings = (copy) => {
 		...whyNotCopyable(copy).map((why) => ({
 			kind: 'model-not-copyable',
 			problem: `cannot be set up like ${model.member.name}, because ${why}`,
-			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .canMigrateLayout */ ._o)(model.host) ? ', or first deploy with layout set to own' : ''}`,
+			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .canMigrateLayout */ ._o)(model.host) ? ', or first deploy with layout set to own' : ''}`,
 		})),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
 		...(binary && binary.content.trim() !== version
 			? [fileInTheWayFinding(binary.path, `is not etcd ${version}`)]
 			: []),
 		...tlsFilesByPort(copy).flatMap((port) => newMemberTlsFindings(copy, port)),
-		...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .prerequisitePaths */ .Pz)(model.host)
+		...(0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .prerequisitePaths */ .Pz)(model.host)
 			.filter((path) => pathFactAt(host, path) === undefined)
 			.map((path) => ({
 			kind: 'prerequisite-missing',
@@ -9993,19 +10029,19 @@ const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, f
 		...withCopiedConfig(adopted.override),
 	};
 	const text = [...units.map(({ unitText }) => unitText), dropIn ?? ''].join('\n');
-	const argv = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(process?.argv.join('\t') ?? '', flags).split('\t');
+	const argv = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .replaceFlagValues */ .nI)(process?.argv.join('\t') ?? '', flags).split('\t');
 	return {
 		adopted: { ...adopted, layout, units, override, program, ...withCopiedConfig(adopted) },
 		service: { ...host.service, loadState: 'loaded', unit: { mode: '644', owner: 'root', text } },
 		environment: {
 			given: (environment?.given ?? []).map((row) => ({
 				...row,
-				text: (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(row.text, environmentFileFlags),
+				text: (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .replaceFlagValues */ .nI)(row.text, environmentFileFlags),
 			})),
 		},
 		process: { pid: 0, exeSha256: '', argv },
 		// The new certificates do not exist yet, so they are predicted like renewed ones.
-		files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__/* .withPredictedRenewal */ .x)(model.host.files),
+		files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_9__/* .withPredictedRenewal */ .x)(model.host.files),
 	};
 };
 
@@ -12983,12 +13019,12 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony export */   b: function() { return /* binding */ restartObstacleFindings; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(65304);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
 /* harmony import */ var _health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33015);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
+/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(5565);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
 /* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54864);
@@ -12996,6 +13032,8 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
 /* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
+
 
 
 
@@ -13061,16 +13099,9 @@ const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { m
 	})),
 ];
 const binaryFindings = (observed, host) => {
-	const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingRelease */ .J4)(observed, host);
-	if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([change.from], change.to))) {
-		return [
-			{
-				kind: 'program-changed',
-				problem: `runs etcd ${change.from}, and would start as ${change.to}`,
-				next: 'run deploy with the version that you want, which checks that change and can roll it back',
-			},
-		];
-	}
+	const problem = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .whyStartIsUnsafe */ .fR)(observed, host);
+	if (problem !== undefined)
+		return [{ kind: 'program-changed', problem, next: _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_12__/* .FIX_NEXT_START */ .hz }];
 	// Another tool's binary may be a script that reports no version.
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
 		kind: 'program-broken',
@@ -13094,7 +13125,7 @@ const unusableTlsFindings = (host, hosts, now) => {
 	}
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUnusableCertificate */ .pf)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .CERTIFICATE_UNUSABLE */ .Wl);
 };
-const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_12__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
+const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_13__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
 	kind: 'unit-not-enabled',
 	problem: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
 	next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`,
@@ -13108,7 +13139,7 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 	const isListedJump = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
 	// Detects a jump host listed under another name: the SSH connection then comes from the host itself.
 	// Loopback without a jump host is the agent of a cloud provider's tunnel, which reconnects by itself.
-	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(route.from);
+	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__/* .isLoopbackAddress */ .Ow)(route.from);
 	const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isListedJump || isFromItself, {
 		kind: 'is-jump-host',
@@ -14242,9 +14273,9 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digestC
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   V: function() { return /* binding */ withDropIn; },
 /* harmony export */   g: function() { return /* binding */ predictObservedAfter; }
 /* harmony export */ });
-/* unused harmony export withDropIn */
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -14960,10 +14991,7 @@ const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it 
 		return [];
 	const problem = `--${flag.name} ${why}`;
 	const remedy = etcd.areArgsRetained
-		? {
-			next: 'set etcd-args without that flag, or to none if there is no other',
-			advisedFlags: [flag.name],
-		}
+		? { next: _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .REMOVE_FROM_ETCD_ARGS */ .h3, advisedFlags: [flag.name] }
 		: { next };
 	return [{ kind: 'flag-unknown-to-release', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'), problem, ...remedy }];
 });
@@ -16511,4 +16539,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'be75e2c6eb76aebeb6fd737cc6e303310d1648ee0f5dac9036d84405b7c27d7a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');

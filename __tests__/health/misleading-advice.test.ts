@@ -146,6 +146,23 @@ it('a unit with both a flag and its variable gets a "boot" warning', () =>
     ]
   `))
 
+describe('a unit that starts another binary than the running one', () => {
+  const { version } = verdictWithRows('', good).endpoints[2]!
+  const [minor] = /^3\.\d+/.exec(version)!
+
+  it.each(['3.4.23', `${minor}.0`, '3.9.0'])('gets a "boot" warning if that is %s', (next) =>
+    expect(verdictWithRows(`starts\t${next}`, good).findings.map(findingMessage)).toEqual([
+      `${nameOf(2)} runs etcd ${version}, and would start as ${next}: do not restart it or reboot its host; run deploy with the version that you want, which checks that change and can roll it back`,
+    ]),
+  )
+
+  it('gets no warning for a later patch', () =>
+    expect(verdictWithRows(`starts\t${minor}.99`, good).findings).toEqual([]))
+
+  it('is reported as not checked if its version is unknown', () =>
+    expect(JSON.stringify(verdictWithRows('starts\t', good))).toContain('whose version is unknown'))
+})
+
 it('the advice for a member without a leader says that the others have one', () => {
   const answers = withStatus(2, { leader: '' })
   const endpoints = answers.endpoints.map((one, at) =>

@@ -1,6 +1,14 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, realpathSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import {
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
@@ -165,6 +173,50 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
       expect((await read()).boot).toMatchObject(ok({ shadowed }))
     },
   )
+
+  describe('of the release that the unit would start', () => {
+    /** A file without `#!` stands in for a binary. */
+    const INSTALL = `chmod 755 .; mkdir old; echo "echo etcd Version: 3.5.33" >old/etcd; chmod -R 755 old`
+    const nextRelease = async (context: TestContext, properties: (dir: string) => string[], more = ':') => {
+      const { read, unit, cwd } = await holder(context, { before: `${INSTALL}; ${more}` })
+      // A unit would have to quote the spaces in the directory's name.
+      const dir = `${cwd.replaceAll(' ', '-')}-link`
+      symlinkSync(cwd, dir)
+      context.onTestFinished(() => rmSync(dir))
+      writeFileSync(
+        join(cwd, 'etcd.service'),
+        `[Service]\nExecStart=/bin/nice \\\n  ${dir}/old/etcd --name a\n`,
+      )
+      unit(...properties(dir))
+      const { boot } = await read()
+      return boot.ok ? boot.value.nextRelease : boot
+    }
+    const starting = (command: string) =>
+      `ExecStart={ path=${command.split(' ')[0]} ; argv[]=${command} ; pid=0 }`
+
+    it.for(['DIR/old/etcd --name a', '/bin/sh -c GOGC=50 DIR/old/etcd'])(
+      'report it for %s',
+      async (command, context) =>
+        expect(await nextRelease(context, (dir) => [starting(command.replace('DIR', dir))])).toBe('3.5.33'),
+    )
+
+    it('take it from the files if systemd has not loaded them', async (context) => {
+      const properties = (dir: string) => [
+        starting('/opt/gone/etcd'),
+        'NeedDaemonReload=yes',
+        `FragmentPath=${dir}/etcd.service`,
+      ]
+      expect(await nextRelease(context, properties)).toBe('3.5.33')
+    })
+
+    it.for([
+      ['the running binary', 'ln -sf /bin/sh old/etcd', undefined],
+      ['a script', 'sed -i "1i #!/bin/sh" old/etcd', undefined],
+      ['a binary that does not run', 'chmod 644 old/etcd', ''],
+    ] as const)('report no version for %s', async ([, change, expected], context) =>
+      expect(await nextRelease(context, (dir) => [starting(`${dir}/old/etcd`)], change)).toBe(expected),
+    )
+  })
 
   it('ignore a file that is only missing for a moment', async (context) => {
     const { read, shell, stub } = await holder(context)

@@ -64,6 +64,8 @@ export interface BootReading {
   readonly unreadable: readonly InaccessiblePath[]
   /** The variables in the unit's `Environment` whose flag is in `ExecStart` too. */
   readonly shadowed: readonly string[]
+  /** The release that the unit would start, or empty if unknown. Absent if it starts the running binary. */
+  readonly nextRelease?: string | undefined
   /** The data and WAL directories that a reboot would lose. */
   readonly nonPersistent: Reading<readonly NonPersistentPath[]>
 }

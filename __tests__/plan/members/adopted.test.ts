@@ -111,6 +111,15 @@ it.each([
   expect(options.find(({ kind }) => kind === 'option-force-new-cluster')?.next).toContain(advice)
 })
 
+it("a new member starts its own release if its host has another one at the path of the others' binary", () => {
+  const binary = { ...file('/usr/bin/etcd'), isUnsafe: false, content: '3.5.33\n' }
+  const { units } = readyOf(plan(adding(w.but(w.bareHost, { paths: [binary] }))))
+  const { layout, installation } = units.find(({ member }) => member === third.name)!.adoptedSetup!
+  const dropIn = installation!.files.find(({ path }) => path.endsWith('/zz-etcd-deploy.conf'))!.content
+  expect(parseExecStart(dropIn)!.slice(0, 3)).toEqual([`${layout.binDir}/etcd`, '--name', third.name])
+  expect(layout.adopted!.program).toBe(`${layout.binDir}/etcd`)
+})
+
 it('no member is added to an adopted member whose peer port is on loopback and cannot be opened', () => {
   const local = { ...first, peerUrl: 'https://localhost:2380' }
   const observed = observedCluster(

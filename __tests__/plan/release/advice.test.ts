@@ -86,6 +86,60 @@ it('the advice for keys in the v2 store is to delete them, without a temporary f
   expect(advice).not.toContain('snapshot-count')
 })
 
+describe.each([undefined, 'false'])(
+  'an adopted cluster whose unit has enable-v2 %s, with v2 keys',
+  (value) => {
+    const [inputs, found] = situation(
+      {},
+      { form: 'variables', runs: '3.5.33', ...(value && { more: { 'enable-v2': value } }) },
+    )
+    const advice = adviceOf(makePlan(asking('3.6.14', [], inputs), withV2Data(found, IN_STORE), options))
+    const [, enabled] = afterRun([asking('3.5.33', flagsIn(advice), inputs), found])
+
+    it('is told at once to remove the flag that enables the API for the deletion', () =>
+      expect(advice).toContain('for the upgrade set etcd-args without that flag, or to none'))
+
+    it('is upgraded without another restart once the keys are deleted', () => {
+      const upgrade = asking('3.6.14', [], inputs)
+      expect(adviceOf(makePlan(upgrade, enabled, options))).toBe(
+        'set etcd-args without that flag, or to none if there is no other',
+      )
+      const plan = makePlan({ ...upgrade, etcd: { ...upgrade.etcd, clearsArgs: true } }, enabled, options)
+      expect(stepsIn(readyOf(plan)).map((step) => step.upgrade?.to)).toEqual(['3.6.14'])
+    })
+  },
+)
+
+it('a staged upgrade from 3.4 with authentication is told at once that it cannot pause', () => {
+  const staged = { ...asking('3.5.33'), stopAfter: 1, authentication: true }
+  const users = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
+  const with34 = (authentication: boolean): Observed => ({
+    ...all('3.4.23'),
+    upgrade: { authentication },
+    users: { ...users, isOn: authentication },
+  })
+  expect(adviceOf(makePlan(staged, with34(false), options))).toContain('without stop-after')
+  expect(adviceOf(makePlan(staged, with34(true), options))).toContain(
+    'authentication: true and without stop-after',
+  )
+})
+
+it('a plan warns if the drop-in hides new values for variables that an upgrade has translated', () => {
+  const more = { 'experimental-compaction-batch-limit': '500' }
+  const [inputs, found] = situation({}, { form: 'variables', runs: '3.6.14', more })
+  const [, upgraded] = afterRun([asking('3.7.5', [], inputs), found])
+  const rename = (text: string): string => text.replace(/^ETCD_EXPERIMENTAL_(.*)=500$/, 'ETCD_$1=700')
+  const hosts = upgraded.hosts.map((host) => ({
+    ...host,
+    environment: { given: host.environment!.given.map((row) => ({ ...row, text: rename(row.text) })) },
+  }))
+  const { stages, warnings } = readyOf(makePlan(asking('3.7.5', [], inputs), { ...upgraded, hosts }, options))
+  expect([stages, warnings?.join()]).toEqual([
+    [],
+    expect.stringContaining('--compaction-batch-limit: 500 -> 700'),
+  ])
+})
+
 describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
   const QUOTA = { name: 'quota-backend-bytes', value: '4294967296' }
   const [inputs, found] = situation({}, { form: 'variables', runs: '3.5.33', more: { 'enable-v2': 'true' } })
@@ -105,7 +159,7 @@ describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
 
   it('gets advice that lists the flags currently in effect', () => {
     expect(advice).toBe(
-      'if nothing needs it, first deploy 3.5.33 with --enable-v2=false in etcd-args; etcd-args replaces the flags of the earlier run, so also list --quota-backend-bytes=4294967296',
+      'if nothing needs it, first deploy 3.5.33 with --enable-v2=false in etcd-args, then repeat this run without that flag; etcd-args replaces the flags of the earlier run, so also list --quota-backend-bytes=4294967296',
     )
   })
 

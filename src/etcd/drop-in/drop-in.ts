@@ -11,7 +11,7 @@ import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { UNIT_HEADING } from '../../cluster/paths.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
-import { whyFlagUnknown } from '../flags/check-flag.js'
+import { REMOVE_FROM_ETCD_ARGS, whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew, translateForDowngrade } from '../releases/downgrade-flags.js'
 import {
   FEATURE_GATES_FLAG,
@@ -45,15 +45,14 @@ import { rejectedSettingFindings } from '../validation/validate.js'
 import { configDefaultsFor } from './config-defaults.js'
 import { listenerEdits } from './local-listener.js'
 import type { Obstacle } from './obstacle.js'
-import { mergeWithRecordedOverrides } from './merge-overrides.js'
+import { mergeWithRecordedOverrides, type RequestedOverrides } from './merge-overrides.js'
 import { type DropInOverrides, flagAsArgument, type RecordedOverrides, renderDropIn } from './text.js'
 
-export interface DropInSpec extends DropInOverrides {
+export interface DropInSpec extends RequestedOverrides {
   /** The path of `NAME.service.d`. */
   readonly dropInDir: string
-  /** The member's current release. `version` is the release that it must run. */
+  /** The release for which the member's present settings are written. */
   readonly runningVersion: string
-  readonly version: string
   /** An alternative to using a drop-in, which is appended to the advice of obstacles. */
   readonly adviceSuffix?: string
 }
@@ -81,6 +80,8 @@ export interface DropInPlan {
   readonly originalProgram: string
   /** The flags that the drop-in sets, to be tried with the binary before a member is stopped. */
   readonly flags: readonly EtcdFlag[]
+  /** The names of the flags that the drop-in sets or removes. */
+  readonly overridden: readonly string[]
 }
 
 /** The differences from the other tool's settings. */
@@ -173,13 +174,15 @@ const droppedSettingFinding = (
 ): Obstacle => ({
   kind: 'setting-dropped',
   problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
-  ...(isBooleanFlag(name)
-    ? {
-        next: `if nothing needs it, first deploy ${runningVersion} with --${name}=false in etcd-args`,
-        advisedFlags: [name],
-      }
-    : { next: 'if nothing needs it, remove it there and restart the member' }),
+  ...droppedSettingRemedy({ name, source }, runningVersion),
 })
+
+const droppedSettingRemedy = ({ name, source }: Pick<Setting, 'name' | 'source'>, runningVersion: string) => {
+  if (source === 'etcd-args') return { next: REMOVE_FROM_ETCD_ARGS, advisedFlags: [name] }
+  if (!isBooleanFlag(name)) return { next: 'if nothing needs it, remove it there and restart the member' }
+  const next = `if nothing needs it, first deploy ${runningVersion} with --${name}=false in etcd-args, then repeat this run without that flag`
+  return { next, advisedFlags: [name] }
+}
 
 /**
  * With a config file etcd ignores flags, so this moves the edits into a copy of that file (`config`).
@@ -355,6 +358,7 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
     program,
     originalProgram: original.program,
     flags: edits.set,
+    overridden: [...edits.set.map(({ name }) => name), ...edits.removed],
   }
   const isSet = (flag: EtcdFlag): boolean =>
     original.all.some(
@@ -414,6 +418,7 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
     findings,
     changes,
     unappliedInputs,
+    overridden: [...unchanged.overridden, ...execStartEdits.set.map(({ name }) => name)],
     ...(removesSnapshotCount && { removesSnapshotCount }),
     ...(isChange && findings.length === 0 && { files }),
   }

@@ -11,13 +11,19 @@ import {
   translateFlag,
 } from '../releases/upgrade-flags.js'
 import { MINOR_UPGRADES } from '../releases/upgrade-rules.js'
+import { isBooleanFlag } from '../settings/config-keys.js'
 import type { Setting } from '../settings/settings.js'
 import { mergeTlsRequests } from '../settings/tls.js'
 import { type StartConfig, isOurOverrideFile } from '../unit/foreign-start.js'
 import { type DropInOverrides, readDropIn, type RecordedOverrides } from './text.js'
 
-/** The overrides that this run asks for, and the release X.Y.Z that the member is to run. */
-type Requested = DropInOverrides & { readonly version: string }
+/** The overrides that this run asks for. */
+export interface RequestedOverrides extends DropInOverrides {
+  /** The release X.Y.Z that the member must run. */
+  readonly version: string
+  /** The newer release that the member had reached with a drop-in which is gone. */
+  readonly lostVersion?: string | undefined
+}
 
 /**
  * Returns each override from this run, or else from the existing drop-in. Leaves out the temporary
@@ -26,16 +32,17 @@ type Requested = DropInOverrides & { readonly version: string }
 export const mergeWithRecordedOverrides = (
   { units }: StartConfig,
   originalSettings: readonly Setting[],
-  requested: Requested,
+  requested: RequestedOverrides,
 ): RecordedOverrides => {
   const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
   const args = requested.args?.filter((flag) => flag !== TEMPORARY_SNAPSHOT_COUNT) ?? []
+  const recordedArgs = [...lostDisablingFlags(originalSettings, requested), ...(recorded.args ?? [])]
   return {
     program: requested.program ?? recorded.program,
     args:
       args.length > 0 || requested.clearsArgs
-        ? [...recordedDisablingFlags(recorded.args ?? [], originalSettings, requested), ...args]
-        : recorded.args,
+        ? [...recordedDisablingFlags(recordedArgs, originalSettings, requested), ...args]
+        : recordedArgs,
     peerFlags: requested.peerFlags ?? recorded.peerFlags,
     tls: mergeTlsRequests(recorded.tls, requested.tls),
     metricsUrls: requested.metricsUrls ?? recorded.metricsUrls,
@@ -43,6 +50,19 @@ export const mergeWithRecordedOverrides = (
     translatedFlags: recorded.translatedFlags,
   }
 }
+
+const blocksRelease = (version: string, { name, value }: Pick<Setting, 'name' | 'value'>): boolean =>
+  isRemovedFlag(version, { name, value: value ?? '' }) &&
+  translateFlag(version, { name, value }) === undefined
+
+/** The member has run without these settings, and no deploy of the older release could disable them again. */
+const lostDisablingFlags = (
+  originalSettings: readonly Setting[],
+  { version, lostVersion }: RequestedOverrides,
+): readonly EtcdFlag[] =>
+  originalSettings
+    .filter((setting) => lostVersion && [lostVersion, version].every((one) => blocksRelease(one, setting)))
+    .flatMap(({ name }) => (isBooleanFlag(name) ? { name, value: 'false' } : []))
 
 /**
  * Returns the recorded flags that disable a setting which would block the upgrade, such as `--enable-v2`.
@@ -52,7 +72,7 @@ export const mergeWithRecordedOverrides = (
 const recordedDisablingFlags = (
   recorded: readonly EtcdFlag[],
   originalSettings: readonly Setting[],
-  { version, args = [] }: Requested,
+  { version, args = [] }: RequestedOverrides,
 ): readonly EtcdFlag[] => {
   // The planner adds this very object to `args` in the step that prepares for the next minor version.
   const nextUpgrade =
@@ -62,6 +82,6 @@ const recordedDisablingFlags = (
     const original = originalSettings.find(({ name }) => name === flag.name)
     const blocksUpgrade =
       original && isRemovedFlag(targetVersion, flag) && translateFlag(targetVersion, original) === undefined
-    return blocksUpgrade && !isAlreadySetIn(args, flag)
+    return blocksUpgrade && !blocksRelease(targetVersion, flag) && !isAlreadySetIn(args, flag)
   })
 }

@@ -224,3 +224,6 @@ export const whyVariableIgnored = (version: string, name: string, value: string)
   const { flag: shownFlag, why, removalAdvice } = unknown
   return removalAdvice === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${removalAdvice}`
 }
+
+/** The advice for a flag that an earlier run has set. Omitting the input would keep it. */
+export const REMOVE_FROM_ETCD_ARGS = 'set etcd-args without that flag, or to none if there is no other'

@@ -217,7 +217,7 @@ export const checkV2Data = (
 
 /** Only the tools of 3.5.32 and later see a deletion before the next raft snapshot. */
 const DELETE_V2_DATA = {
-  next: `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`,
+  next: `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args, and for the upgrade set etcd-args without that flag, or to none; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`,
   advisedFlags: ['enable-v2'],
 }
 
@@ -400,7 +400,7 @@ const refuseWithPath = (reason: string, path: readonly string[]): UpgradeCheck =
 
 const AUTHENTICATION_REFUSAL = refuseUpgrade(
   'authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)',
-  'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not',
+  'deploy the running version with authentication: false, then this one with authentication: true and without stop-after; users, roles and permissions stay; until then every client can read all keys: block those that must not',
 )
 
 /** Compares two releases for sorting, oldest first. Returns 0 if either is not a version. */

@@ -1,9 +1,10 @@
 /** The rules on a member's systemd service. */
 import { shell } from '../../advised-command.js'
+import { FIX_NEXT_START, whyNextStartIsUnsafe } from '../../cluster/next-start.js'
 import type { ExitReason } from '../../etcd/exit-reason.js'
 import { type NextStep, advisedRun, nextStepOf } from '../../failure.js'
 import { count } from '../../text.js'
-import type { HealthFinding } from '../finding.js'
+import { type HealthFinding, memberCause } from '../finding.js'
 import {
   hostReading,
   RECENT_RESTART_MINUTES,
@@ -12,7 +13,8 @@ import {
 } from '../host-readings.js'
 import { describeNonPersistentPaths } from '../non-persistent.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
-import { memberRule, type RuleInput } from '../rule.js'
+import { unavailable } from '../reading.js'
+import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
 
 export const SERVICE_RUNNING = memberRule({
@@ -157,19 +159,24 @@ export const STARTS_AT_BOOT = memberRule({
   subject: 'start at boot',
   reading: (member) => {
     const boot = hostReading(member, 'boot')
-    // Mounts that could not be read keep the rule from passing, but must not hide another obstacle.
-    if (!boot?.ok || boot.value.nonPersistent.ok) return boot
-    return bootObstacles(member.name, boot.value).length > 0 ? boot : boot.value.nonPersistent
+    if (!boot?.ok) return boot
+    // A part that could not be read keeps the rule from passing, but must not hide another obstacle.
+    const { nonPersistent, nextRelease } = boot.value
+    const others = [...bootObstacles(member.name, boot.value), ...otherReleaseWarnings(member, boot.value)]
+    if (others.length > 0) return boot
+    if (!nonPersistent.ok) return nonPersistent
+    return nextRelease === '' ? unavailable('the unit starts another binary, whose version is unknown') : boot
   },
-  evaluate: (members) =>
-    members.flatMap(({ name, health, reading }) => {
+  evaluate: (members) => [
+    ...members.flatMap((member) => otherReleaseWarnings(member, member.reading)),
+    ...members.flatMap(({ name, health, reading }) => {
       const { service, unreadable } = reading
       // The rule `stopped` already reports a missing or masked unit that is not running.
       if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
       const obstacles = bootObstacles(name, reading)
       if (obstacles.length === 0) return []
       return {
-        severity: 'warning',
+        severity: 'warning' as const,
         members: [name],
         cause: `${service.name}.service on ${name} would not start at boot`,
         evidence: obstacles.map(([evidence]) => evidence).join(', and '),
@@ -180,11 +187,29 @@ export const STARTS_AT_BOOT = memberRule({
         ...(health.down &&
           unreadable.length > 0 && {
             cause: `etcd on ${name} has lost access to its files`,
-            rootCauseOf: { kinds: ['tls', 'peer-link'] },
+            rootCauseOf: { kinds: ['tls', 'peer-link'] as const },
           }),
       }
     }),
+  ],
 })
+
+const otherReleaseWarnings = (
+  { name, health }: CheckedMember,
+  { nextRelease = '' }: BootReading,
+): readonly Omit<HealthFinding, 'kind'>[] => {
+  const why = whyNextStartIsUnsafe({ running: health.version, next: nextRelease })
+  if (why === undefined) return []
+  return [
+    {
+      severity: 'warning',
+      members: [name],
+      ...memberCause(name, why),
+      next: `do not restart it or reboot its host; ${FIX_NEXT_START}`,
+      nextRun: { set: { operation: 'plan', version: health.version } },
+    },
+  ]
+}
 
 type BootObstacle = readonly [evidence: string, next: string]
 

@@ -4,6 +4,7 @@ import { changedByChecksum } from '../../cluster/facts/file-changes.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
 import { walDirFlag } from '../../cluster/paths.js'
 import type { TurnMarker } from '../../cluster/roll/turn.js'
+import { parseVersion } from '../../cluster/version.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import {
@@ -152,6 +153,9 @@ const parseBoot = (
         unwritable: inaccessiblePaths(rows('foreign')),
         unreadable: inaccessiblePaths(rows('unreadable')),
         shadowed: rows('shadowed').map(([variable = '']) => variable),
+        nextRelease: rows('starts').map(([text = '']) =>
+          parseVersion(text) ? text.replace(/^v/, '') : '',
+        )[0],
         nonPersistent,
       })
     : DISK_TIMED_OUT

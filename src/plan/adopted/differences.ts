@@ -8,6 +8,7 @@ import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { overridePaths, unitName } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
+import { compareMinors, highestVersion } from '../../cluster/version.js'
 import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
@@ -27,21 +28,33 @@ import type { RestartCause } from '../stage.js'
 import { tlsRequestFor } from '../state/added-tls.js'
 import { type AdoptedMember, migrationAdviceSuffix, startConfigOf } from '../state/adopted.js'
 import { type MovedMember, movedReason } from '../state/moved-members.js'
-import { currentVersionOf } from '../state/versions.js'
+import { clusterVersionOf, currentVersionOf, whyStartIsUnsafe } from '../state/versions.js'
 import { adoptedRenewal } from './certificates.js'
 import { flagsForPeers } from './lone-member.js'
 import { layoutFindings, dropInRemarks, adoptedUnitWarnings } from './remarks.js'
 
 /**
  * Plans our drop-in for an adopted member twice: with the inputs (`requested`), and as if no input were set
- * (`baseline`).
+ * (`baseline`). If the member or its cluster is beyond the minor version that its files start, it has lost
+ * the drop-in of an upgrade. The other tool's settings are then translated again.
  */
-const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, runningVersion: string) => {
+export const planDropIns = (
+  desired: TargetState,
+  member: Member,
+  host: AdoptedMember,
+  currentVersion: string,
+  clusterVersion = '',
+) => {
   const { layout, release, etcd } = desired
   const start = startConfigOf(host)
+  const installed = host.binaries.etcd?.version || currentVersion
+  const reached = highestVersion([currentVersion, clusterVersion]) ?? ''
+  const lostVersion = compareMinors(installed, reached) < 0 ? reached : undefined
+  const runningVersion = lostVersion ? installed : currentVersion
   const common = {
     dropInDir: overridePaths(layout).dir,
     runningVersion,
+    lostVersion,
     adviceSuffix: migrationAdviceSuffix(host),
   }
   const metricsUrls = () =>
@@ -145,22 +158,30 @@ const adoptedDataFindings = (
 /** Compares an adopted member with `desired`, which must have that member's service name, user and paths. */
 export const adoptedChange = (
   desired: TargetState,
-  { cluster, hosts }: Observed,
+  observed: Observed,
   member: Member,
   host: AdoptedMember,
   { now, moved: readdressed = [] }: { readonly now: Date; readonly moved?: readonly MovedMember[] },
 ): MemberChange => {
   const { release } = desired
+  const { cluster, hosts } = observed
   const status = cluster?.statuses?.find((one) => one.member === member.name)
   const version = currentVersionOf(host, cluster)
-  const { requested, baseline } = planDropIns(desired, member, host, version || release.version)
+  const { requested, baseline } = planDropIns(
+    desired,
+    member,
+    host,
+    version || release.version,
+    clusterVersionOf(observed),
+  )
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
   const dropInPlan =
     keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested
   const restartCauses = restartCausesOf(desired, host, version, dropInPlan)
   const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(movedReason)
   if (addressReasons.length > 0) restartCauses.set('address', addressReasons)
-  const restartBlockers = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
+  const overridden = whyStartIsUnsafe(observed, host) === undefined ? undefined : requested.overridden
+  const restartBlockers = [...pendingEditFindings(host, overridden), ...forceFlagFindings(desired, host)]
   const dropInMessages = dropInRemarks(host, version, dropInPlan ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'

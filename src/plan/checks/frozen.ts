@@ -8,6 +8,7 @@ import { quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { Remedy } from '../plan.js'
+import { whyStartIsUnsafe } from '../state/versions.js'
 import { deniesAccess } from './authentication.js'
 
 /**
@@ -62,7 +63,8 @@ export const describeFrozen = ({ process }: HostObserved): string =>
 export const remedyForFrozen = (desired: Desired, observed: Observed, host: HostObserved): Remedy => {
   const canRevive =
     host.process?.suspended !== undefined || frozenHostsToRestart(desired, observed).includes(host)
-  return canRevive && desired.operation !== 'restart' && !host.deletedOpenFile
+  const wouldStart = !host.deletedOpenFile && whyStartIsUnsafe(observed, host) === undefined
+  return canRevive && desired.operation !== 'restart' && wouldStart
     ? {
         next: 'run the restart operation, which revives that member first',
         advice: { set: { operation: 'restart' }, isFirst: true },
@@ -82,6 +84,8 @@ const manualRevivalAdvice = (
     return `run ${shell`systemctl kill --signal=CONT ${serviceName}`} on that host to resume it`
   if (suspended === 'freezer') return 'thaw its cgroup; the health operation prints the command'
   if (host.deletedOpenFile) return 'check its journal, and do not restart it: its data files were deleted'
+  const whyUnsafe = whyStartIsUnsafe(observed, host)
+  if (whyUnsafe !== undefined) return `check its journal, and do not restart it: it ${whyUnsafe}`
   const byHand = `run ${shell`systemctl restart ${serviceName}`} on that host`
   if (isBusy(observed, host))
     return `it is defragmenting or receiving a snapshot, so wait for that to finish; if its journal shows no progress, ${byHand}`

@@ -83,18 +83,28 @@ export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
  * Reports settings of an adopted member that were edited since it started, and missing environment files. Any
  * restart would be affected by them, and rolling back our own change would not help. Reports nothing while a
  * change of ours is unconfirmed.
+ *
+ * If the restart operation cannot apply the edits, as after the loss of our drop-in, only a deploy can bring
+ * the member back to its settings. `overridden` then has the flags that the deploy decides.
  */
-export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
+export const pendingEditFindings = (
+  host: AdoptedMember,
+  overridden?: readonly string[],
+): readonly HostFinding[] => {
   // The files of an unconfirmed change are ours, and are rolled back or confirmed first.
   if (host.unconfirmed) return []
-  const edited = pendingEditsOfAdopted(host).map(({ description }) => description)
+  const edited = pendingEditsOfAdopted(host).flatMap(({ name, description }) =>
+    overridden?.includes(name) ? [] : description,
+  )
   const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')
 
   return [
     ...when(edited.length > 0, {
       kind: 'edited-since-start',
       problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
-      next: 'undo those edits, or check them and first run the restart operation, which applies them one member at a time',
+      next: overridden
+        ? 'undo those edits, or give these settings their values in etcd-args, or in the inputs that once set them'
+        : 'undo those edits, or check them and first run the restart operation, which applies them one member at a time',
     }),
     ...missing.map(({ file, by: unit }) => ({
       kind: 'environment-file-missing' as const,

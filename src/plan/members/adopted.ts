@@ -27,6 +27,7 @@ import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import {
   blankHostFindings,
+  modelForHost,
   pathFactAt,
   predictNewHostFacts,
   isCertificateValidFor,
@@ -69,7 +70,8 @@ export interface PlannedSetup {
 export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner): PlannedSetup | undefined => {
   const { member, joinFlags, now } = joiner
   const host = hostOf(observed, member)
-  const model = chooseModelMember(desired, observed.hosts)
+  const chosen = chooseModelMember(desired, observed.hosts)
+  const model = chosen && modelForHost(desired, chosen, host)
   if (isAdopted(host)) return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model })
   if (desired.layout.adopted === undefined) return undefined
   if (model === undefined) {

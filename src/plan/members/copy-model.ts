@@ -7,6 +7,8 @@ import type { PathFact } from '../../cluster/facts/paths.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths, unitName } from '../../cluster/paths.js'
+import { parseVersion } from '../../cluster/version.js'
+import { planDropIn } from '../../etcd/drop-in/drop-in.js'
 import { editConfigText } from '../../etcd/settings/config-keys.js'
 import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
 import { quoteWord } from '../../etcd/unit/parse-unit.js'
@@ -24,7 +26,8 @@ import { coversAddress } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import type { CopiedInstallation, NewFile, NewKeyPair } from '../member-setup.js'
 import { withoutDropInTls } from '../state/added-tls.js'
-import { canMigrateLayout } from '../state/adopted.js'
+import { canMigrateLayout, startConfigOf } from '../state/adopted.js'
+import { withDropIn } from '../steps/forecast.js'
 import {
   environmentPaths,
   type CopiedLayout,
@@ -51,6 +54,28 @@ export interface CopyRequest {
 /** Returns undefined if nothing is at the path, or if the observation did not include the path. */
 export const pathFactAt = (host: HostObserved | undefined, path: string): PathFact | undefined =>
   host?.paths?.find((fact) => fact.path === path)
+
+/**
+ * Returns the model to copy to a host. If that host has another release at the path of the model's binary,
+ * such as that of a second cluster's member, the file stays. The copy then gets a drop-in that starts the
+ * release in `bin-dir`, as after an upgrade.
+ */
+export const modelForHost = ({ release: { version } }: Desired, model: Model, host: HostObserved): Model => {
+  const { layout } = model.host.adopted
+  const found = pathFactAt(host, layout.adopted!.program)?.content.trim() ?? ''
+  if (parseVersion(found) === undefined || found === version) return model
+  const program = `${layout.binDir}/etcd`
+  const spec = { dropInDir: overridePaths(layout).dir, runningVersion: version, version, program }
+  const { files } = planDropIn(startConfigOf(model.host), spec)
+  if (files === undefined) return model
+  const changed = withDropIn(model.host, {
+    member: model.member.name,
+    text: files.dropIn,
+    config: files.config,
+  })
+  const adopted = { ...changed.adopted!, layout: { ...layout, adopted: { ...layout.adopted!, program } } }
+  return { ...model, host: { ...changed, adopted } }
+}
 
 /** An owner or group without a name becomes root, because its ID means nothing on another host. */
 export const withPortableOwner = ({ path, mode, owner, group }: AdoptedFile): AdoptedFile => {

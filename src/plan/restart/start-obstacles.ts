@@ -3,11 +3,11 @@ import { shell } from '../../advised-command.js'
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
+import { FIX_NEXT_START } from '../../cluster/next-start.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/paths.js'
 import type { BootFacts } from '../../cluster/roll/restarts.js'
-import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { describeNonPersistentPaths } from '../../health/non-persistent.js'
 import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
@@ -16,8 +16,9 @@ import { refusedEditFindings } from '../checks/edits.js'
 import { CERTIFICATE_UNUSABLE, hasUnusableCertificate } from '../checks/links.js'
 import type { WorkOnHost } from '../checks/space.js'
 import { type HostFinding, when } from '../findings.js'
-import { bootFactsOf, pendingRelease } from '../stages/restart-turns.js'
+import { bootFactsOf } from '../stages/restart-turns.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
+import { whyStartIsUnsafe } from '../state/versions.js'
 
 /** Returns the paths without which a member does not start, apart from those that systemd knows. */
 export const pathsNeededToStart = (
@@ -92,16 +93,8 @@ const missingPathFindings = (
 
 /** Reports a binary that does not run, or whose release is not the running one or a later patch of it. */
 const binaryFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
-  const change = pendingRelease(observed, host)
-  if (change && (minorOf(change.from) !== minorOf(change.to) || isDowngrade([change.from], change.to))) {
-    return [
-      {
-        kind: 'program-changed',
-        problem: `runs etcd ${change.from}, and would start as ${change.to}`,
-        next: 'run deploy with the version that you want, which checks that change and can roll it back',
-      },
-    ]
-  }
+  const problem = whyStartIsUnsafe(observed, host)
+  if (problem !== undefined) return [{ kind: 'program-changed', problem, next: FIX_NEXT_START }]
   // Another tool's binary may be a script that reports no version.
   return when(!host.adopted && host.binaries.etcd?.version === '', {
     kind: 'program-broken',

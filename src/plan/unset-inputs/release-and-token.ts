@@ -9,7 +9,7 @@ import { hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/paths.js'
 import type { TargetState, TargetRelease } from '../../cluster/target.js'
 import { compareMinors, lowestVersion } from '../../cluster/version.js'
-import { whyFlagUnknown, checkFlag } from '../../etcd/flags/check-flag.js'
+import { whyFlagUnknown, checkFlag, REMOVE_FROM_ETCD_ARGS } from '../../etcd/flags/check-flag.js'
 import { TUNING, type TuningFlag, flagsToRetain, TOKEN_FLAG } from '../../etcd/flags/flags.js'
 import { RECOMMENDED_VERSION } from '../../etcd/releases/release.js'
 import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings/settings.js'
@@ -39,10 +39,7 @@ export const unknownFlagFindings = (
     if (why === undefined) return []
     const problem = `--${flag.name} ${why}`
     const remedy = etcd.areArgsRetained
-      ? {
-          next: 'set etcd-args without that flag, or to none if there is no other',
-          advisedFlags: [flag.name],
-        }
+      ? { next: REMOVE_FROM_ETCD_ARGS, advisedFlags: [flag.name] }
       : { next }
     return [{ kind: 'flag-unknown-to-release', about: aboutInput('etcd-args'), problem, ...remedy }]
   })

@@ -90,6 +90,7 @@ if [ "$discovered_pid" -ne 0 ] && [ "$discovered_pid" -ne "$pid" ]; then
   if [ -n "$container" ] || grep -q -s -F "/$service.service" "/proc/$discovered_pid/cgroup"; then pid=$discovered_pid; fi
 fi
 . signals/process.sh
+. signals/next-start.sh
 # This sets `$data_dir` and `$wal_dir`, and replaces "$@" with the TLS and config files that must exist.
 . signals/paths.sh
 . signals/ca-files.sh
