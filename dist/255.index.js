@@ -2466,6 +2466,7 @@ var risks = __webpack_require__(49689);
 
 const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
 const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
+const isInNextStage = (plan, name) => plan.rollout ? isHeldBack(plan, name) : plan.remaining?.includes(name) === false;
 const versionAfter = ({ desired: { release }, observed, plan }, member) => release.isRetained || isHeldBack(plan, member.name)
 	? (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, member), observed.cluster)
 	: release.version;
@@ -2499,7 +2500,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
 			needsChange: restarting.includes(member.name),
-			...(isHeldBack(plan, member.name) && { heldBack: true }),
+			...(isInNextStage(plan, member.name) && { heldBack: true }),
 			unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
 			...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
 			...outdatedListField(observed, member.name),
@@ -4754,7 +4755,7 @@ const saveRaftSnapshots = async (items, context) => {
 	await waitForClusterVersion(context, targets, olderVersion);
 	for (const { host } of (0,apply_context/* itemsWithHosts */._n)(context, items))
 		void context.audit(host, 'raft snapshot saved');
-	context.say(`every member has saved a raft snapshot, in ${(0,format/* formatDuration */.a3)(performance.now() - began)}`);
+	context.detail(`every member has saved a raft snapshot, in ${(0,format/* formatDuration */.a3)(performance.now() - began)}`);
 };
 const membersToQuery = (context, items) => items.map(({ member: name }) => {
 	const { clientUrl } = hostOfMemberNamed(context, name).currentMember;
@@ -5135,11 +5136,11 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierR
 	activity.clear(snapshot_PROGRESS_KEY);
 	// The last line of a backup has the path and the revision.
 	if (desired.operation === 'backup')
-		say(`snapshot of ${taken.member}: ${taken.size} bytes`);
+		context.detail(`snapshot of ${taken.member}: ${taken.size} bytes`);
 	else
 		context.notice(`snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`);
 	if (taken.comparedWith.length > 0)
-		say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`);
+		context.detail(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`);
 	// A single member has no other to compare with, so its skipped checks appear only in the final message.
 	const hasOtherMembers = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1;
 	const report = hasOtherMembers ? context.warn : context.debug;
@@ -5370,7 +5371,7 @@ const applyRollingRestart = async (_, context) => {
 };
 const recordEndOfStagedSettings = (context) => Promise.all(context.hosts.map((host) => context.audit(host, roll_history/* SETTINGS_ENDED_ENTRY */.kX)));
 const stageFilesForRestarts = async (items, context) => {
-	await (0,apply_context/* awaitAllThenThrowFirst */.DP)((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => (0,apply_context/* logDuration */.NQ)(context, host, 'new files staged', () => stageMember(item, context, host))));
+	await (0,apply_context/* awaitAllThenThrowFirst */.DP)((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => (0,apply_context/* logDuration */.NQ)({ say: context.detail }, host, 'new files staged', () => stageMember(item, context, host))));
 };
 const stageMember = async ({ parts }, context, host) => {
 	if (parts.includes('layout'))
@@ -8945,6 +8946,8 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 	};
 };
 
+// EXTERNAL MODULE: ./src/ci/port.ts
+var port = __webpack_require__(27549);
 // EXTERNAL MODULE: ./src/report/phases.ts
 var phases = __webpack_require__(62568);
 ;// CONCATENATED MODULE: ./src/report/turn.ts
@@ -9630,6 +9633,7 @@ const preparationProbe = (start) => {
 
 
 
+
 const rolloutListener = (run, writeProbe, task) => {
 	let activity = '';
 	let currentMember = '';
@@ -9694,7 +9698,7 @@ const rolloutListener = (run, writeProbe, task) => {
 			run.ci.warning(text);
 			run.progress.skippedChecks = [...(run.progress.skippedChecks ?? []), text];
 		},
-		decided: (what) => run.ci.notice(`${what} at ${(0,format/* formatTimeOfDay */.qY)(new Date())}`),
+		decided: (what) => run.ci.info(`${what} at ${(0,format/* formatTimeOfDay */.qY)(new Date())}`),
 	};
 	return {
 		listener,
@@ -9791,6 +9795,7 @@ const createStageContext = ({ ci, progress, environment, inputs, activity, signa
 	startedAt,
 	group,
 	say: (line) => ci.info(line),
+	detail: (line) => (0,port/* logDetail */.Sg)(ci, line),
 	debug: (line) => ci.debug(line),
 	notice: (text) => ci.notice(text),
 	warn: (message) => ci.warning(message),
@@ -13562,4 +13567,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');

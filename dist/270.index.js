@@ -2312,7 +2312,7 @@ const buildNotification = (inputs, outcome, errorText = '') => {
 		// `redactAll` only serves to apply the escaping to every string.
 		const printable = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* escapeInvisible */.ts, redactName: src_text/* escapeInvisible */.ts });
 		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(printable)['plan-markdown'];
-		return { kind: 'comment', ...about, digest, markdown };
+		return { kind: 'comment', ...about, digest, equivalentDigests: outcome.equivalentDigests, markdown };
 	}
 	if (failure === undefined) {
 		if (isCheck(outcome))
@@ -2435,14 +2435,16 @@ const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 		ci.warning(`The notification could not be sent: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 	}
 };
-const failIfApprovalIsInvalid = async (ci, source, { operation, plan, planDigest: digest, failure }, { signal, redact }) => {
+const failIfApprovalIsInvalid = async (ci, source, { operation, plan, planDigest: digest, equivalentDigests, failure }, { signal, redact }) => {
 	if (source.read('expect-plan') !== forge/* FROM_PULL_REQUEST */.L || !(0,operations/* isPlanOnly */.Mr)(operation) || failure !== undefined)
 		return;
 	if (plan === undefined || digest === undefined || (0,plan_kind/* planKind */.yM)(plan) === 'none')
 		return;
 	const { checkBeforeMerge } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 34911));
 	const subject = `${clusterNames(source)[0]} ${operation}`;
-	const refusal = await checkBeforeMerge({ subject, digest }, accessFor(ci, source, signal)).catch((error) => ({ unverified: { what: `the approval was not checked: ${(0,src_failure/* errorSentence */.O8)(error)}` } }));
+	const refusal = await checkBeforeMerge({ subject, digest, equivalentDigests }, accessFor(ci, source, signal)).catch((error) => ({
+		unverified: { what: `the approval was not checked: ${(0,src_failure/* errorSentence */.O8)(error)}` },
+	}));
 	if (refusal === undefined)
 		return;
 	// `unmet`: the plan is not approved. `unverified`: the approval could not be checked.
@@ -11252,12 +11254,15 @@ const withSkippedChecks = (verdict, texts = []) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   L5: function() { return /* binding */ mergedMessages; },
 /* harmony export */   Of: function() { return /* binding */ memberCause; },
 /* harmony export */   UQ: function() { return /* binding */ withoutUnreportedFields; },
 /* harmony export */   bJ: function() { return /* binding */ isError; },
 /* harmony export */   pG: function() { return /* binding */ findingMessage; },
 /* harmony export */   tw: function() { return /* binding */ causeWithEvidence; }
 /* harmony export */ });
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
+
 const memberCause = (subject, predicate) => ({
 	cause: `${subject} ${predicate}`,
 	subject,
@@ -11269,6 +11274,18 @@ const withoutUnreportedFields = (finding) => {
 const isError = ({ severity }) => severity === 'error';
 const causeWithEvidence = ({ cause, evidence }) => evidence ? `${cause} (${evidence})` : cause;
 const findingMessage = (finding) => [causeWithEvidence(finding), finding.next].filter(Boolean).join(': ');
+const mergedMessages = (findings) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(findings, (one) => `${one.kind} ${adviceForAll(one) || one.cause}`).map((group) => group.length === 1
+	? findingMessage(group[0])
+	: [mergedCauses(group).join('; '), adviceForAll(group[0])].filter(Boolean).join(': '));
+const adviceForAll = ({ members: [member, ...others], next }) => member === undefined || others.length > 0 ? next : next.replaceAll(` on ${member}`, ' on each host');
+const mergedCauses = (findings) => {
+	const ofEach = (one) => one.members.length === 1
+		? causeWithEvidence(one).replace(one.members[0], 'each')
+		: causeWithEvidence(one);
+	return (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(findings, ofEach).map((same) => same.length === 1
+		? causeWithEvidence(same[0])
+		: `${same.flatMap(({ members }) => members).join(', ')}: ${ofEach(same[0])}`);
+};
 
 
 /***/ }),
@@ -23441,14 +23458,17 @@ const parseClock = (rows, { sentMs, receivedMs }) => {
 /* harmony export */   jA: function() { return /* binding */ toMetricsReading; },
 /* harmony export */   qr: function() { return /* binding */ ALL_METRICS; },
 /* harmony export */   vF: function() { return /* binding */ readRoundTrips; },
+/* harmony export */   zb: function() { return /* binding */ readMetricsText; },
 /* harmony export */   zc: function() { return /* binding */ noMetrics; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77584);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49795);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _self_report_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27560);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51149);
+/* harmony import */ var _self_report_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27560);
+
 
 
 
@@ -23463,7 +23483,7 @@ const noMetrics = (why, { isUnexpected = false } = {}) => ({
 });
 const toMetricsReading = (reply) => {
 	if (reply.kind !== 'answered')
-		return noMetrics((0,_self_report_js__WEBPACK_IMPORTED_MODULE_3__/* .noReplyReason */ .O1)(reply), {
+		return noMetrics((0,_self_report_js__WEBPACK_IMPORTED_MODULE_4__/* .noReplyReason */ .O1)(reply), {
 			isUnexpected: reply.kind === 'failed' && !reply.wasNotForwarded,
 		});
 	if (reply.status !== 200 || (0,_etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__/* .memberIdIn */ .J4)(reply.body) === '')
@@ -23484,6 +23504,10 @@ const readMetricsAsRoot = async (site, { clientUrl }, get) => {
 	const isStopped = site.discovery !== undefined && site.discovery.process === undefined;
 	return isStopped ? noMetrics('the member is stopped') : readOnHost(site, clientUrl);
 };
+const readMetricsText = async (site, clientUrl) => {
+	const reading = await readMetricsAsRoot(site, { clientUrl }, (0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_3__/* .metricsGetter */ .bv)(site));
+	return reading.ok ? reading.value.text : '';
+};
 const readOnHost = async (site, url) => {
 	try {
 		const { text, lastError } = await (0,_host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .downloadMetrics */ .Qo)(site, url, _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__/* .METRICS_PATTERN */ .Ts);
@@ -23494,7 +23518,7 @@ const readOnHost = async (site, url) => {
 		// bash prints the error's text, and openssl its number.
 		if (lastError.includes('Connection refused') || lastError.includes('errno=111'))
 			return noMetrics('the member refuses connections');
-		return noMetrics(`the host could not download them${lastError ? `: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(lastError, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`);
+		return noMetrics(`the host could not download them${lastError ? `: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .visibleLine */ .P8)(lastError, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`);
 	}
 	catch (error) {
 		return noMetrics((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorClause */ .Y7)(error), { isUnexpected: true });
@@ -23502,7 +23526,7 @@ const readOnHost = async (site, url) => {
 };
 const readRoundTrips = async (site, from, members) => {
 	const byAddress = (0,_etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__/* .parseSocketRoundTrips */ .Ny)(await (0,_host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__/* .readPeerSockets */ .$f)(site, from).catch(() => ''));
-	return members.map(({ peerUrl }) => byAddress.get((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .urlHostname */ .ry)(peerUrl)))));
+	return members.map(({ peerUrl }) => byAddress.get((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .canonicalAddress */ .Z5)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .urlHostname */ .ry)(peerUrl)))));
 };
 
 
@@ -24141,7 +24165,6 @@ const peerReports = (hosts, cluster, peers) => hosts.map(({ member: { name, peer
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $s: function() { return /* binding */ readQuota; },
 /* harmony export */   B0: function() { return /* binding */ startMetricsRequest; },
 /* harmony export */   KB: function() { return /* binding */ keepAliveClient; },
 /* harmony export */   LJ: function() { return /* binding */ revisionFromMetrics; },
@@ -24292,14 +24315,9 @@ const fetchMetrics = async (get, timeoutMs, stopAt) => {
 	const reply = await get({ path: '/metrics', timeoutMs, stopAt });
 	return reply.kind === 'answered' && reply.status === 200 ? reply.body : '';
 };
-const fetchMetric = async (site, timeoutMs, name) => (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(await fetchMetrics(metricsGetter(site), timeoutMs, (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(name)), name);
-const readQuota = async (site, timeoutMs) => {
-	const quota = (await fetchMetric(site, timeoutMs, 'etcd_server_quota_backend_bytes')) ?? 0;
-	// A negative value disables the quota.
-	return quota > 0 ? quota : undefined;
-};
 const revisionFromMetrics = async (site, timeoutMs) => {
-	const revision = (await fetchMetric(site, timeoutMs, 'etcd_debugging_mvcc_current_revision')) ?? -1;
+	const name = 'etcd_debugging_mvcc_current_revision';
+	const revision = (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .metricValue */ .a3)(await fetchMetrics(metricsGetter(site), timeoutMs, (0,_etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__/* .completeLinePattern */ .av)(name)), name) ?? -1;
 	return Number.isSafeInteger(revision) && revision >= 0 ? String(revision) : undefined;
 };
 
@@ -33434,19 +33452,10 @@ const stepLines = (plan) => [
 ];
 const verdictLines = (verdict, from) => [
 	...healthLines(verdict, from),
-	...tookExplanation(verdict, from),
 	...verdict.problems.map(({ text }) => `problem: ${text}`),
 	...(verdict.notes ?? []).map((note) => `note: ${note}`),
 	...(0,health_verdict/* uncheckedItems */.Xj)(verdict).map((text) => `not checked: ${text}`),
 ];
-const tookExplanation = ({ endpoints }, from) => {
-	if (!endpoints.some(({ latencyMethod }) => latencyMethod === 'reads' || latencyMethod === 'batch'))
-		return [];
-	const overhead = from === 'metrics' ? 'the path from this machine' : 'its connection setup';
-	return [
-		`"took" is one read with ${overhead}. The reported latency is the median of several reads on an open connection.`,
-	];
-};
 const healthLines = ({ endpoints }, from) => {
 	const [success, failure] = from === 'metrics'
 		? ['served a read', 'failed to serve a read']
@@ -37270,7 +37279,7 @@ const requireHealthy = (run, collector) => run.group(collector.from === 'metrics
 });
 const verdictWarnings = (verdict) => [
 	...(0,advice/* alarmWarnings */.Z3)(verdict, (0,advice/* healthAdvice */.z8)(verdict, { queriedFrom: 'hosts' })),
-	...verdict.findings.filter(({ severity }) => severity === 'warning').map(finding/* findingMessage */.pG),
+	...(0,finding/* mergedMessages */.L5)(verdict.findings.filter(({ severity }) => severity === 'warning')),
 ];
 const versionAdvisories = ({ endpoints }, operation) => {
 	const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean));
@@ -38478,7 +38487,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 78122));
 
 
 /***/ }),
@@ -45493,4 +45502,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -261,14 +261,14 @@ const resultOrRefusal = async (check, { ci, signal }) => {
 	}
 };
 const findApproval = (request, access) => resultOrRefusal(() => verify(request, access), access);
-const checkBeforeMerge = ({ subject, digest }, access) => resultOrRefusal(async () => {
+const checkBeforeMerge = ({ subject, ...plan }, access) => resultOrRefusal(async () => {
 	const { number } = (await (0,forge_repository/* pullRequestOfEvent */.My)(access.env)) ?? {};
 	if (number === undefined)
 		return undefined;
 	const repository = await (0,forge_repository/* openRepository */.h_)(access);
 	const what = 'the deploy would be refused after the merge';
 	const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, number, [subject]);
-	if (comment === undefined || (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.digest !== digest)
+	if (comment === undefined || !(0,plan_comment/* hasPlan */.k3)(comment, plan))
 		throw new NotApproved(`pull request #${number} has no comment with this plan`, {
 			what,
 			next: 'set notify: comment, or fix the cause in its warning, and re-run this job',
@@ -495,7 +495,7 @@ const updateComment = async (notification, access) => {
 	const repository = await (0,forge_repository/* openRepository */.h_)(access);
 	const { api, path } = repository;
 	const existing = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, subjects);
-	const isSamePlan = existing && digest !== '' && (0,plan_comment/* parsePlanMarker */.Bk)(existing.body ?? '')?.digest === digest;
+	const isSamePlan = existing && (0,plan_comment/* hasPlan */.k3)(existing, notification);
 	if (isSamePlan && (await (0,reviews/* isCommentApproved */.Q)(repository, pull, existing)))
 		return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`);
 	const body = [
@@ -518,7 +518,8 @@ const updateComment = async (notification, access) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Bk: function() { return /* binding */ parsePlanMarker; },
 /* harmony export */   YH: function() { return /* binding */ planMarker; },
-/* harmony export */   iv: function() { return /* binding */ findPlanComment; }
+/* harmony export */   iv: function() { return /* binding */ findPlanComment; },
+/* harmony export */   k3: function() { return /* binding */ hasPlan; }
 /* harmony export */ });
 /* harmony import */ var _repository_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32983);
 
@@ -527,6 +528,7 @@ const parsePlanMarker = (body) => {
 	const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
 	return commit === undefined ? undefined : { commit, digest };
 };
+const hasPlan = ({ body }, { digest, equivalentDigests = [] }) => digest !== '' && [digest, ...equivalentDigests].includes(parsePlanMarker(body ?? '')?.digest ?? '');
 const findPlanComment = async (repository, pull, subjects) => {
 	const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
 	return (0,_repository_js__WEBPACK_IMPORTED_MODULE_0__/* .ownPosts */ .Iq)(repository, comments, subjects).at(-1);
@@ -712,4 +714,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');

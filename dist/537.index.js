@@ -221,7 +221,7 @@ const readReport = (path) => {
 
 /***/ }),
 
-/***/ 2473:
+/***/ 78122:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -391,6 +391,35 @@ var snapshots = __webpack_require__(38941);
 var client_files = __webpack_require__(85904);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/observe/gateway.ts
+var gateway = __webpack_require__(59594);
+// EXTERNAL MODULE: ./src/observe/observe.ts + 7 modules
+var observe = __webpack_require__(80730);
+// EXTERNAL MODULE: ./src/plan/warnings/known-changes.ts + 1 modules
+var known_changes = __webpack_require__(7726);
+;// CONCATENATED MODULE: ./src/run/deploy/authentication-status.ts
+
+
+
+
+
+
+const withAuthenticationStatus = async ({ inputs: { desired } }, sites, observed, draft) => {
+	const changesVersion = draft.kind === 'ready' && (0,plan_plan/* stepsIn */.FZ)(draft).some(({ upgrade }) => upgrade);
+	if (!changesVersion || (0,known_changes/* isAuthenticationOn */.Y)(observed) !== undefined)
+		return observed;
+	const serving = (0,gateway/* memberSites */.$f)(desired, sites).find(({ member }) => observed.cluster?.statuses?.some((status) => status.member === member.name));
+	if (serving === undefined)
+		return observed;
+	const member = (0,settings_settings/* atCurrentAddress */.D2)(serving.member, (0,hosts/* hostOf */.w4)(observed, serving.member));
+	const { authentication } = await (0,observe/* readAuthentication */.LT)({ ...serving, member });
+	return authentication === undefined
+		? observed
+		: { ...observed, upgrade: { ...observed.upgrade, authentication } };
+};
+
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -399,8 +428,6 @@ var cluster_desired = __webpack_require__(90672);
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/observe/gateway.ts
-var gateway = __webpack_require__(59594);
 // EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
 var steps = __webpack_require__(14780);
 ;// CONCATENATED MODULE: ./src/run/deploy/connected-clients.ts
@@ -440,10 +467,35 @@ const describeClients = ({ addresses, programs }, members) => {
 var decide = __webpack_require__(32384);
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
+// EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
+var expected_plan = __webpack_require__(12346);
+;// CONCATENATED MODULE: ./src/run/deploy/first-stage.ts
+
+
+const withSparedMember = ({ inputs }, observed, previous) => {
+	const sparedMember = previous?.sparedMember ?? observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
+	return inputs.desired.stopAfter === undefined || sparedMember === undefined
+		? observed
+		: { ...observed, sparedMember };
+};
+const withApprovedMembers = (run, proposal) => {
+	const { stopAfter, mode, expectPlan, members } = run.inputs.desired;
+	if (stopAfter === undefined || (mode === 'do' && expectPlan === ''))
+		return proposal;
+	const others = members.map(({ name }) => {
+		const observed = { ...proposal.observed, sparedMember: name };
+		return { observed, planned: (0,decide/* planFrom */.MI)(run, observed) };
+	});
+	const choices = [proposal, ...others].filter(isReady);
+	if (mode === 'do')
+		return choices.find(({ observed, planned }) => (0,expected_plan/* approvedPlan */.X)(run, observed, planned)) ?? proposal;
+	run.progress.equivalentDigests = choices.map(({ observed, planned }) => (0,expected_plan/* digestOfRun */.R)(run, observed, planned));
+	return proposal;
+};
+const isReady = (choice) => choice.planned.plan.kind === 'ready';
+
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
-var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
 // EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
@@ -681,21 +733,24 @@ const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites,
 
 
 
+
+
 const planStep = async (observation, previous) => {
 	const { run, sites } = observation;
 	const { operation, mode } = run.inputs.desired;
 	requireCaInputs(run, observation.observed);
-	const draft = (0,decide/* planFrom */.MI)(run, observation.observed);
-	const observed = operation === 'deploy'
-		? await withMemberHistories(observation.observed, sites, previous?.plan, draft.plan)
-		: observation.observed;
+	const seen = withSparedMember(run, observation.observed, previous);
+	const draft = (0,decide/* planFrom */.MI)(run, seen);
+	const withHistories = operation === 'deploy' ? await withMemberHistories(seen, sites, previous?.plan, draft.plan) : seen;
+	const observed = await withAuthenticationStatus(run, sites, withHistories, draft.plan);
 	if (mode === 'plan')
 		await showUpgradeEvidence(run, sites, observed, draft.plan);
-	const planned = observed === observation.observed ? draft : (0,decide/* planFrom */.MI)(run, observed);
-	if (!dependsOnSnapshots(planned.plan, observed))
-		return { observed, planned };
-	const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
-	return { observed: withSnapshots, planned: (0,decide/* planFrom */.MI)(run, withSnapshots) };
+	let proposal = { observed, planned: observed === seen ? draft : (0,decide/* planFrom */.MI)(run, observed) };
+	if (dependsOnSnapshots(proposal.planned.plan, observed)) {
+		const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
+		proposal = { observed: withSnapshots, planned: (0,decide/* planFrom */.MI)(run, withSnapshots) };
+	}
+	return previous ? proposal : withApprovedMembers(run, proposal);
 };
 const dependsOnSnapshots = (plan, { hosts }) => (0,plan_kind/* planKind */.yM)(plan) === 'bootstrap'
 	? hosts.some(({ snapshotDir }) => snapshotDir?.empty !== true)
@@ -854,4 +909,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -462,6 +462,7 @@ const withDiscoveredFacts = async (site, facts) => {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   lB: function() { return /* binding */ observe; },
+  LT: function() { return /* binding */ readAuthentication; },
   rU: function() { return /* binding */ startObservation; }
 });
 
@@ -905,7 +906,7 @@ const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 const memberVersion = ({ member, host }, cluster) => cluster?.statuses?.find((status) => status.member === member.name)?.version ??
 	host.binaries.etcd?.version ??
 	'';
-const readAuthentication = ({ member, site }) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusWithUnknownUser */.Ax)({ endpoint: member.clientUrl })).then((result) => {
+const readAuthentication = ({ member, site, }) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusWithUnknownUser */.Ax)({ endpoint: member.clientUrl })).then((result) => {
 	const authentication = (0,api_replies/* parseAuthenticationStatus */.s_)(result);
 	return authentication === undefined ? { authenticationError: (0,api_replies/* etcdctlError */.W3)(result) } : { authentication };
 }, (error) => ({ authenticationError: (0,failure/* withoutPeriod */.Kx)((0,failure/* errorSentence */.O8)(error)) }));
@@ -2600,7 +2601,7 @@ const isDownWithForeignCa = (host, hosts) => {
 
 /***/ }),
 
-/***/ 69369:
+/***/ 71497:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -2618,7 +2619,7 @@ var observed_host = __webpack_require__(49427);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
 var observed = __webpack_require__(96556);
 // EXTERNAL MODULE: ./src/cluster/version.ts
-var cluster_version = __webpack_require__(98898);
+var version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/adopted/differences.ts
@@ -2654,15 +2655,15 @@ const foreignPatchFindings = ({ release: { version: to }, allowDowngrade }, chan
 	const losingPatch = changes.filter((change) => change.restartCauses.has('release') &&
 		!change.keepsVersion &&
 		startsForeignBinary(change) &&
-		(0,cluster_version/* minorOf */.Hs)(foreignVersion(change)) === (0,cluster_version/* minorOf */.Hs)(to) &&
-		(0,cluster_version/* isDowngrade */.qk)([foreignVersion(change)], to));
+		(0,version/* minorOf */.Hs)(foreignVersion(change)) === (0,version/* minorOf */.Hs)(to) &&
+		(0,version/* isDowngrade */.qk)([foreignVersion(change)], to));
 	// A paused or interrupted run has given a member this release in place of the other tool's.
 	const hasBegun = changes.some((change) => !startsForeignBinary(change) &&
 		change.host.binaries.etcd?.version === to &&
 		!['', to].includes(foreignVersion(change)));
 	if (allowDowngrade || hasBegun || losingPatch.length === 0)
 		return [];
-	const newest = (0,cluster_version/* highestVersion */.t)(losingPatch.map(foreignVersion));
+	const newest = (0,version/* highestVersion */.t)(losingPatch.map(foreignVersion));
 	const names = losingPatch.map(({ member }) => member.name).join(', ');
 	return [
 		{
@@ -2695,148 +2696,8 @@ var adopted = __webpack_require__(56266);
 var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
-var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
-var catalogue = __webpack_require__(15927);
-;// CONCATENATED MODULE: ./src/etcd/releases/known-changes.ts
-
-
-const ifUnset = (name) => ({
-	clusters: `\`--${name}\` is not set`,
-	test: ({ setting }) => setting(name) === undefined,
-});
-const KNOWN_CHANGES = [
-	{
-		since: ['3.4.42', '3.5.28', '3.6.9'],
-		shownIn: 'warnings',
-		effect: 'a cluster with authentication refuses the member list and lease renewals without a login, and compaction without the root role; this locks out Patroni before 4.1.1, so update such clients first',
-		only: { clusters: 'Authentication is enabled', test: ({ authentication }) => authentication !== false },
-		source: 'etcd CHANGELOG-3.4, -3.5 and -3.6 (CVE-2026-33413) and commit f936af2c0; Patroni release notes, 4.1.1',
-	},
-	{
-		since: ['3.5.0'],
-		shownIn: 'clientEffects',
-		effect: 'the metrics `etcd_debugging_mvcc_db_total_size_in_bytes` and `etcd_debugging_mvcc_{put,delete,txn}_total` exist only without `_debugging`; update dashboards and alerts',
-		source: 'etcd.io docs/v3.6/upgrades/upgrade_3_5; server/mvcc/metrics.go of 3.5.0',
-	},
-	{
-		since: ['3.5.0'],
-		shownIn: 'notes',
-		effect: 'members write their log as JSON',
-		only: { clusters: '`--logger` is not `zap`', test: ({ setting }) => setting('logger') !== 'zap' },
-		source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
-	},
-	{
-		since: ['3.5.0'],
-		shownIn: 'notes',
-		effect: '`--pre-vote` is on by default, so a member that reconnects no longer forces an election',
-		only: ifUnset('pre-vote'),
-		source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
-	},
-	{
-		since: ['3.5.0'],
-		shownIn: 'notes',
-		effect: 'the default of `--backend-bbolt-freelist-type` is `map` instead of `array`, with which the database file can grow larger',
-		only: ifUnset('backend-bbolt-freelist-type'),
-		source: 'etcd --help of 3.4.23 and 3.5.33; gardener/etcd-druid issue 1373',
-	},
-	{
-		since: ['3.6.0'],
-		shownIn: 'warnings',
-		effect: '`auto-compaction-retention` in a configuration file takes effect without `auto-compaction-mode`, so members begin to discard old revisions, which cannot be undone; to keep them, add `--auto-compaction-retention=0` to `etcd-args`',
-		only: {
-			clusters: 'A configuration file has a retention and no mode',
-			test: ({ usesConfigFile, setting }) => usesConfigFile &&
-				Number(setting('auto-compaction-retention')) > 0 &&
-				setting('auto-compaction-mode') === undefined,
-		},
-		source: 'NewConfig and parseCompactionRetention in server/embed of 3.5 and 3.6',
-	},
-	{
-		since: ['3.6.0'],
-		shownIn: 'clientEffects',
-		effect: 'errors of the JSON gateway have a `message` field but no `error` field, which Patroni before 4.1.1 needs to recognize them',
-		only: {
-			clusters: 'The JSON gateway is enabled',
-			test: ({ setting }) => !(0,catalogue/* isGoFalse */.MS)(setting('enable-grpc-gateway') ?? ''),
-		},
-		source: 'grpc-gateway v2 in server/go.mod of 3.6; patroni/dcs/etcd3.py of 4.1.0; Patroni release notes, 4.1.1',
-	},
-	{
-		since: ['3.6.0'],
-		shownIn: 'clientEffects',
-		effect: 'scripts must use `etcdutl` for `snapshot status`, `snapshot restore` and `defrag --data-dir`; `etcdctl snapshot status` checks nothing and exits with 0',
-		source: 'etcd CHANGELOG-3.6, 3.6.0-rc.0, Deprecations',
-	},
-	{
-		since: ['3.6.0'],
-		shownIn: 'notes',
-		effect: 'the peer port no longer serves client requests',
-		source: 'etcd CHANGELOG-3.6, 3.6.0-rc.0, Breaking Changes',
-	},
-	{
-		since: ['3.6.0'],
-		shownIn: 'notes',
-		effect: 'the default of `--snapshot-count` is 10000 instead of 100000',
-		only: ifUnset('snapshot-count'),
-		source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6',
-	},
-];
-const introducedIn = ({ since }, version) => {
-	const first = since.findLast((release) => (0,cluster_version/* compareMinors */.I2)(release, version) <= 0);
-	return first !== undefined && ((0,cluster_version/* minorOf */.Hs)(first) !== (0,cluster_version/* minorOf */.Hs)(version) || !(0,cluster_version/* isDowngrade */.qk)([first], version))
-		? first
-		: undefined;
-};
-const knownChangesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change) => {
-	const { shownIn, effect, only } = change;
-	const release = introducedIn(change, to);
-	return release === undefined || introducedIn(change, from) !== undefined || only?.test(member) === false
-		? []
-		: [{ shownIn, text: `from etcd ${release} on, ${effect.replaceAll('`', '')}` }];
-});
-
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
-var settings_settings = __webpack_require__(42445);
-;// CONCATENATED MODULE: ./src/plan/warnings/known-changes.ts
-
-
-
-
-
-
-const knownChangesFor = (desired, observed, restarting) => {
-	const authentication = isAuthenticationOn(observed);
-	const changes = restarting
-		// An unknown version would report every change that etcd has ever made.
-		.filter(({ version }) => version !== '' && version !== desired.release.version)
-		.flatMap((change) => {
-		const settings = settingsAfter(desired, change);
-		return knownChangesBetween(change.version, desired.release.version, {
-			authentication,
-			usesConfigFile: (0,settings_settings/* serviceSettings */.xw)(change.host)?.configFile !== undefined,
-			setting: (name) => settings.findLast((flag) => flag.name === name)?.value,
-		});
-	});
-	const textsIn = (part) => [
-		...new Set(changes.filter(({ shownIn }) => shownIn === part).map(({ text }) => text)),
-	];
-	return { warnings: textsIn('warnings'), clientEffects: textsIn('clientEffects'), notes: textsIn('notes') };
-};
-const settingsAfter = (desired, { member, host, version }) => {
-	const own = (0,cluster_desired/* desiredFor */.ER)(desired, member);
-	return (0,adopted/* isAdopted */.YP)(host)
-		? (0,differences/* settingsAfterRun */.zG)(own, member, host, version)
-		: [...((0,settings_settings/* serviceSettings */.xw)(host)?.all ?? []).flatMap(asVariable), ...(0,flags/* memberFlags */.mR)(own, member)];
-};
-const asVariable = ({ name, value = '', from }) => from === 'variable' ? [{ name, value }] : [];
-const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.isOn ??
-	upgrade?.authentication ??
-	(usersUnread === undefined && hosts.some(({ connectedPeerIds }) => connectedPeerIds !== undefined)
-		? false
-		: undefined);
-
+// EXTERNAL MODULE: ./src/plan/warnings/known-changes.ts + 1 modules
+var known_changes = __webpack_require__(7726);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 // EXTERNAL MODULE: ./src/plan/change/member.ts
@@ -3087,7 +2948,7 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 	const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment;
 	const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member));
 	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
-	const { clientEffects, ...behaviorChanges } = knownChangesFor(desired, observed, assessment.restarting);
+	const { clientEffects, ...behaviorChanges } = (0,known_changes/* knownChangesFor */.Q)(desired, observed, assessment.restarting);
 	const oldWal = (0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, upgrade);
 	const notes = [
 		...(releaseCheck?.ok === true ? releaseCheck.notes : []),
@@ -3102,7 +2963,7 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 		...environment.notes,
 		...(0,risks/* otherEtcdNotes */.Ge)(desired, observed),
 	];
-	const mixedVersions = desired.release.isRetained && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
+	const mixedVersions = desired.release.isRetained && (0,version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
 	const warnings = [
 		...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
 		...assessment.limit.warnings,
@@ -3582,8 +3443,9 @@ const limitRollout = (desired, observed, wanted, later) => {
 	const { stopAfter } = desired;
 	if (stopAfter === undefined || later.length > 0)
 		return { changes: wanted, rollout: undefined, findings: [], warnings: [] };
-	const pending = inRolloutOrder(desired, wanted.filter(needsChange));
-	const updated = wanted.filter((change) => !pending.includes(change));
+	const updated = wanted.filter((change) => !needsChange(change));
+	const spared = updated.length === 0 ? observed.sparedMember : undefined;
+	const pending = inRolloutOrder(desired, wanted.filter(needsChange), spared);
 	// Members that join later in the run count toward `stop-after`, so it can exceed the current members.
 	const limit = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1);
 	const heldBack = pending.slice(Math.max(0, limit - updated.length));
@@ -3600,7 +3462,7 @@ const isStopped = ({ host }) => host.service.activeState !== 'active';
 const needsChange = (change) => change.restartCauses.has('release') ||
 	change.restartCauses.has('unit') ||
 	(change.restartCauses.size > 0 && !isStopped(change));
-const inRolloutOrder = ({ release, etcd }, pending) => {
+const inRolloutOrder = ({ release, etcd }, pending, spared) => {
 	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	const missingFlags = ({ host }) => {
 		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .currentFlags */ .T7)(host);
@@ -3609,7 +3471,8 @@ const inRolloutOrder = ({ release, etcd }, pending) => {
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
 		Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
 		missingFlags(a) - missingFlags(b) ||
-		Number(b.down) - Number(a.down));
+		Number(b.down) - Number(a.down) ||
+		Number(a.member.name === spared) - Number(b.member.name === spared));
 };
 const holdBack = (change) => {
 	const { host, restartCauses, adoptedDropIn } = change;
@@ -8901,8 +8764,8 @@ const withMembership = ({ members }, { cluster }, evidence) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/plan/change/change.ts + 3 modules
-var change = __webpack_require__(69369);
+// EXTERNAL MODULE: ./src/plan/change/change.ts + 1 modules
+var change = __webpack_require__(71497);
 ;// CONCATENATED MODULE: ./src/plan/phases/rolling-restart.ts
 
 
@@ -14341,6 +14204,7 @@ const predictObservedAfter = (observed, step) => {
 		upgrade: upgradeFactsAfter(upgrade, cluster, step),
 		...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
 		...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
+		...(observed.sparedMember && { sparedMember: observed.sparedMember }),
 		...(observed.networks && { networks: observed.networks }),
 		...historiesAfter(observed, step),
 		...(observed.v2Keys && { v2Keys: observed.v2Keys }),
@@ -14753,8 +14617,8 @@ var message = __webpack_require__(9568);
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/change/change.ts + 3 modules
-var change = __webpack_require__(69369);
+// EXTERNAL MODULE: ./src/plan/change/change.ts + 1 modules
+var change = __webpack_require__(71497);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/members/new-address.ts
@@ -16128,6 +15992,182 @@ const withDroppedFlagWarnings = (plan, runDesired, observed) => {
 
 /***/ }),
 
+/***/ 7726:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  Y: function() { return /* binding */ isAuthenticationOn; },
+  Q: function() { return /* binding */ knownChangesFor; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
+var catalogue = __webpack_require__(15927);
+;// CONCATENATED MODULE: ./src/etcd/releases/known-changes.ts
+
+
+const ifUnset = (name) => ({
+	clusters: `\`--${name}\` is not set`,
+	test: ({ setting }) => setting(name) === undefined,
+});
+const IF_AUTHENTICATED = {
+	clusters: 'Authentication is enabled',
+	test: ({ authentication }) => authentication !== false,
+};
+const KNOWN_CHANGES = [
+	{
+		since: ['3.4.42', '3.5.28', '3.6.9'],
+		shownIn: 'warnings',
+		effect: 'a cluster with authentication refuses the member list and lease renewals without a login, and compaction without the root role; this locks out Patroni before 4.1.1, so update such clients first',
+		only: IF_AUTHENTICATED,
+		source: 'etcd CHANGELOG-3.4, -3.5 and -3.6 (CVE-2026-33413) and commit f936af2c0; Patroni release notes, 4.1.1',
+	},
+	{
+		since: ['3.5.28', '3.6.0'],
+		until: ['3.5.32', '3.6.12'],
+		shownIn: 'warnings',
+		effect: '`endpoint status` requires the root role; 3.5.32 and 3.6.12 allow it for every user again',
+		only: IF_AUTHENTICATED,
+		source: 'etcd issues 21466, 21663; CHANGELOG-3.5, 3.5.32; CHANGELOG-3.6, 3.6.12',
+	},
+	{
+		since: ['3.5.0'],
+		shownIn: 'clientEffects',
+		effect: 'the metrics `etcd_debugging_mvcc_db_total_size_in_bytes` and `etcd_debugging_mvcc_{put,delete,txn}_total` exist only without `_debugging`; update dashboards and alerts',
+		source: 'etcd.io docs/v3.6/upgrades/upgrade_3_5; server/mvcc/metrics.go of 3.5.0',
+	},
+	{
+		since: ['3.5.0'],
+		shownIn: 'notes',
+		effect: 'members write their log as JSON',
+		only: { clusters: '`--logger` is not `zap`', test: ({ setting }) => setting('logger') !== 'zap' },
+		source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
+	},
+	{
+		since: ['3.5.0'],
+		shownIn: 'notes',
+		effect: '`--pre-vote` is on by default, so a member that reconnects no longer forces an election',
+		only: ifUnset('pre-vote'),
+		source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
+	},
+	{
+		since: ['3.5.0'],
+		shownIn: 'notes',
+		effect: 'the default of `--backend-bbolt-freelist-type` is `map` instead of `array`, with which the database file can grow larger',
+		only: ifUnset('backend-bbolt-freelist-type'),
+		source: 'etcd --help of 3.4.23 and 3.5.33; gardener/etcd-druid issue 1373',
+	},
+	{
+		since: ['3.6.0'],
+		shownIn: 'warnings',
+		effect: '`auto-compaction-retention` in a configuration file takes effect without `auto-compaction-mode`, so members begin to discard old revisions, which cannot be undone; to keep them, add `--auto-compaction-retention=0` to `etcd-args`',
+		only: {
+			clusters: 'A configuration file has a retention and no mode',
+			test: ({ usesConfigFile, setting }) => usesConfigFile &&
+				Number(setting('auto-compaction-retention')) > 0 &&
+				setting('auto-compaction-mode') === undefined,
+		},
+		source: 'NewConfig and parseCompactionRetention in server/embed of 3.5 and 3.6',
+	},
+	{
+		since: ['3.6.0'],
+		shownIn: 'clientEffects',
+		effect: 'errors of the JSON gateway have a `message` field but no `error` field, which Patroni before 4.1.1 needs to recognize them',
+		only: {
+			clusters: 'The JSON gateway is enabled',
+			test: ({ setting }) => !(0,catalogue/* isGoFalse */.MS)(setting('enable-grpc-gateway') ?? ''),
+		},
+		source: 'grpc-gateway v2 in server/go.mod of 3.6; patroni/dcs/etcd3.py of 4.1.0; Patroni release notes, 4.1.1',
+	},
+	{
+		since: ['3.6.0'],
+		shownIn: 'clientEffects',
+		effect: 'scripts must use `etcdutl` for `snapshot status`, `snapshot restore` and `defrag --data-dir`; `etcdctl snapshot status` checks nothing and exits with 0',
+		source: 'etcd CHANGELOG-3.6, 3.6.0-rc.0, Deprecations',
+	},
+	{
+		since: ['3.6.0'],
+		shownIn: 'notes',
+		effect: 'the peer port no longer serves client requests',
+		source: 'etcd CHANGELOG-3.6, 3.6.0-rc.0, Breaking Changes',
+	},
+	{
+		since: ['3.6.0'],
+		shownIn: 'notes',
+		effect: 'the default of `--snapshot-count` is 10000 instead of 100000',
+		only: ifUnset('snapshot-count'),
+		source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6',
+	},
+];
+const introducedIn = ({ since, until }, version) => until && reachedRelease(until, version) ? undefined : reachedRelease(since, version);
+const reachedRelease = (releases, version) => {
+	const first = releases.findLast((release) => (0,cluster_version/* compareMinors */.I2)(release, version) <= 0);
+	return first !== undefined && ((0,cluster_version/* minorOf */.Hs)(first) !== (0,cluster_version/* minorOf */.Hs)(version) || !(0,cluster_version/* isDowngrade */.qk)([first], version))
+		? first
+		: undefined;
+};
+const knownChangesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change) => {
+	const { shownIn, effect, only } = change;
+	const release = introducedIn(change, to);
+	return release === undefined || introducedIn(change, from) !== undefined || only?.test(member) === false
+		? []
+		: [{ shownIn, text: `from etcd ${release} on, ${effect.replaceAll('`', '')}` }];
+});
+
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
+var differences = __webpack_require__(52851);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+;// CONCATENATED MODULE: ./src/plan/warnings/known-changes.ts
+
+
+
+
+
+
+const knownChangesFor = (desired, observed, restarting) => {
+	const authentication = isAuthenticationOn(observed);
+	const changes = restarting
+		// An unknown version would report every change that etcd has ever made.
+		.filter(({ version }) => version !== '' && version !== desired.release.version)
+		.flatMap((change) => {
+		const settings = settingsAfter(desired, change);
+		return knownChangesBetween(change.version, desired.release.version, {
+			authentication,
+			usesConfigFile: (0,settings_settings/* serviceSettings */.xw)(change.host)?.configFile !== undefined,
+			setting: (name) => settings.findLast((flag) => flag.name === name)?.value,
+		});
+	});
+	const textsIn = (part) => [
+		...new Set(changes.filter(({ shownIn }) => shownIn === part).map(({ text }) => text)),
+	];
+	return { warnings: textsIn('warnings'), clientEffects: textsIn('clientEffects'), notes: textsIn('notes') };
+};
+const settingsAfter = (desired, { member, host, version }) => {
+	const own = (0,cluster_desired/* desiredFor */.ER)(desired, member);
+	return (0,adopted/* isAdopted */.YP)(host)
+		? (0,differences/* settingsAfterRun */.zG)(own, member, host, version)
+		: [...((0,settings_settings/* serviceSettings */.xw)(host)?.all ?? []).flatMap(asVariable), ...(0,flags/* memberFlags */.mR)(own, member)];
+};
+const asVariable = ({ name, value = '', from }) => from === 'variable' ? [{ name, value }] : [];
+const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.isOn ??
+	upgrade?.authentication ??
+	(usersUnread === undefined && hosts.some(({ connectedPeerIds }) => connectedPeerIds !== undefined)
+		? false
+		: undefined);
+
+
+/***/ }),
+
 /***/ 29126:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -16539,4 +16579,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -604,7 +604,12 @@ const decideNextStep = (run, observed, previous, proposal = planFrom(run, observ
 		publishPlan(run, observed, proposal);
 		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan));
 	}
-	const decision = { plan, target, laterSteps: plan.steps?.slice(1) ?? [] };
+	const decision = {
+		plan,
+		target,
+		laterSteps: plan.steps?.slice(1) ?? [],
+		sparedMember: observed.sparedMember,
+	};
 	const stagesToApply = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
 	const startsWithCleanup = stagesToApply.length < plan.stages.length;
 	if (runDesired.mode === 'do' && startsWithCleanup) {
@@ -629,7 +634,7 @@ const decideNextStep = (run, observed, previous, proposal = planFrom(run, observ
 	if (comparison.kind === 'as-shown') {
 		const limited = (0,deletions/* limitDeletionsToShown */.r0)(plan, comparison.match);
 		printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
-		return { plan: limited, target, laterSteps: comparison.remaining };
+		return { ...decision, plan: limited, laterSteps: comparison.remaining };
 	}
 	const claimedToBeComplete = previous.plan.openEnd === undefined;
 	if (claimedToBeComplete)
@@ -810,10 +815,10 @@ var client_collector = __webpack_require__(19699);
 var commit_latency = __webpack_require__(80308);
 // EXTERNAL MODULE: ./src/cluster/status/peer-links.ts
 var peer_links = __webpack_require__(67265);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
-var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/observe/health/metrics.ts
+var metrics = __webpack_require__(53874);
 // EXTERNAL MODULE: ./src/observe/links.ts
 var links = __webpack_require__(43405);
 // EXTERNAL MODULE: ./src/observe/metrics-client.ts
@@ -832,9 +837,11 @@ var poll = __webpack_require__(99136);
 
 const METRICS_MS = 3000;
 const POLL_INTERVAL_MS = 250;
-const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ name, memberId }) => {
+const readPeers = async (site, clientUrl) => (await (0,metrics_client/* readMemberMetrics */.o9)(site, METRICS_MS)).peers ??
+	(0,metrics_client/* parseActivePeers */.bo)(await (0,metrics/* readMetricsText */.zb)(site, clientUrl));
+const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ name, memberId, endpoint }) => {
 	const site = sites.find(({ member }) => member === name);
-	return { name, memberId, peers: site && (await (0,metrics_client/* readMemberMetrics */.o9)(site, METRICS_MS)).peers };
+	return { name, memberId, peers: site && (await readPeers(site, endpoint)) };
 }));
 const requirePeerLinks = async (run, sites, first) => {
 	const { timeoutMs } = run.inputs.desired.health;
@@ -852,7 +859,7 @@ const requirePeerLinks = async (run, sites, first) => {
 	});
 	const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name);
 	if (withoutMetrics.length > 0) {
-		run.ci.info(`cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${(0,flags/* metricsPorts */.iV)(run.inputs.desired.etcd)[0]}`);
+		run.ci.info(`cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no port serves their metrics`);
 	}
 	const dead = (0,peer_links/* deadLinks */.GK)(replies);
 	if (dead.length === 0)
@@ -874,6 +881,8 @@ var read_latency = __webpack_require__(39847);
 var operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
+// EXTERNAL MODULE: ./src/etcd/api/metrics.ts
+var api_metrics = __webpack_require__(75632);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
@@ -898,7 +907,7 @@ var plan_steps = __webpack_require__(20973);
 
 
 
-const verify_settings_METRICS_MS = 3000;
+
 const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) => {
 	// The user's `before-member` hook may have edited the config file.
 	if ((0,operations/* isRestartOperation */.fp)(operation) && roll.beforeMember !== '')
@@ -916,8 +925,7 @@ const checkSettingsInEffect = ({ inputs: { desired } }, step, endpoints) => Prom
 	const { member } = site;
 	const [running, quotaBytes] = await Promise.all([
 		(0,network/* readRunningFacts */.je)(site).catch(() => undefined),
-		// Before 3.6, only the metrics have it.
-		endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,metrics_client/* readQuota */.$s)(site, verify_settings_METRICS_MS),
+		readQuota(site, endpoints.find(({ name }) => name === member)),
 	]);
 	const adopted = adoptedFilesAfterStep(desired, step, member);
 	// Without etcd's environment, a setting that a variable makes would seem to be ignored.
@@ -926,6 +934,12 @@ const checkSettingsInEffect = ({ inputs: { desired } }, step, endpoints) => Prom
 	const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
 	return { member, warnings, ...(0,in_force/* compareWithSettings */.pM)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
+const readQuota = async (site, health) => {
+	if (health === undefined || health.dbSizeQuota)
+		return health?.dbSizeQuota;
+	const quota = (0,api_metrics/* metricValue */.a3)(await (0,metrics/* readMetricsText */.zb)(site, health.endpoint), 'etcd_server_quota_backend_bytes') ?? 0;
+	return quota > 0 ? quota : undefined;
+};
 const requireSettingsInEffect = ({ ci, progress }, results) => {
 	const merged = (pick) => (0,plan_steps/* mergeMessages */.jw)(results.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
 	const notes = merged(({ unchecked }) => unchecked.map((what) => `could not check ${what}`)).map(message/* renderMessage */.e4);
@@ -1031,20 +1045,22 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 /* harmony export */   Bq: function() { return /* binding */ withCluster; }
 /* harmony export */ });
 /* unused harmony export clusterLines */
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80730);
-/* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88512);
-/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
-/* harmony import */ var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51055);
-/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(67443);
-/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38470);
-/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33680);
-/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
-/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62853);
+/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80730);
+/* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88512);
+/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
+/* harmony import */ var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51055);
+/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67443);
+/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38470);
+/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(33680);
+/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19240);
+/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(62853);
+
 
 
 
@@ -1062,44 +1078,44 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 const withCluster = (initialRun, work) => {
 	const { operation, mode } = initialRun.inputs.desired;
 	// Only the service and its files show whether a member would start again.
-	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
-		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_12__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isRestartOperation */ .fp)(operation)) {
+		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
 	}
-	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_12__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
-		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_9__/* .createMemberFinder */ .T)(initialRun, sessions);
+	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .createMemberFinder */ .T)(initialRun, sessions);
 		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
-			const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_11__/* .withDesired */ .Be)(initialRun, desired);
-			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withObservedUsers */ .R5)(desired, found, run.inputs.secrets.userPasswords, (site) => (0,_certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_7__/* .userCallOptions */ .Ge)(run, site));
+			const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_12__/* .withDesired */ .Be)(initialRun, desired);
+			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_5__/* .withObservedUsers */ .R5)(desired, found, run.inputs.secrets.userPasswords, (site) => (0,_certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .userCallOptions */ .Ge)(run, site));
 			logHosts(initialRun, observed);
 			logCluster(initialRun, observed);
 			return {
 				run,
 				sites,
-				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .overSessions */ .ok)(sites, cleanupSessions),
+				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .overSessions */ .ok)(sites, cleanupSessions),
 				observed,
 			};
 		});
-		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .locatedByInputs */ .r1)(initialRun.inputs.desired, sessions).sites };
+		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locatedByInputs */ .r1)(initialRun.inputs.desired, sessions).sites };
 		return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work);
 	});
 };
 const TITLE = 'Inspect the hosts';
-const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .locksToTake */ .Rw)({ desired: run.inputs.desired, sites });
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locksToTake */ .Rw)({ desired: run.inputs.desired, sites });
 const lockNames = (lockable) => requiredLocks(lockable)
 	.map(({ serviceName }) => serviceName)
 	.join();
 const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) => {
 	const state = { wasLocked: false };
-	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_12__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
 		state.wasLocked = true;
 		const first = await observeCluster();
 		if (lockNames(first) !== lockNames(guess))
 			return first;
 		// `work` gets this observation on its first call, and a new one on each later call.
 		const reusable = [first];
-		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_8__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
+		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_9__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
 		return undefined;
 	}).catch(async (error) => {
 		// If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
@@ -1115,14 +1131,14 @@ const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) =>
 		return;
 	if (isFirstGuess)
 		return runWithLocks(corrected, observeCluster, work, false);
-	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 		what: 'the service that runs the members changed during this run',
 		state: 'this run changed nothing',
-		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryWithOtherInputs */ .OC)('set service-name'),
+		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .retryWithOtherInputs */ .OC)('set service-name'),
 	});
 };
 const observeHosts = (run, sites) => run.group(TITLE, async () => {
-	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_3__/* .observe */ .lB)(run.inputs.desired, sites);
+	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_4__/* .observe */ .lB)(run.inputs.desired, sites);
 	// Members that a search found were logged by that search.
 	if (!sites.some(({ discovery }) => discovery))
 		logHosts(run, observed);
@@ -1135,32 +1151,38 @@ const logHosts = ({ ci }, { hosts }) => {
 		const { member, container, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
 		const isRunning = container === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
 		const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
-		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
+		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_7__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
 		const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
 		if (isRunning && !isSkewed)
 			ci.debug(line);
+		else if (service.loadState === 'not-found' && !hasMemberData && !isSkewed)
+			(0,_ci_port_js__WEBPACK_IMPORTED_MODULE_0__/* .logDetail */ .Sg)(ci, line);
 		else
 			ci.info(line);
 	}
 };
 const logCluster = ({ ci, progress }, observed) => {
 	progress.before ??= observed.cluster?.statuses;
-	for (const line of clusterLines(observed))
-		ci.info(line);
+	for (const line of clusterLines(observed)) {
+		if (observed.silentMembers?.length)
+			ci.info(line);
+		else
+			(0,_ci_port_js__WEBPACK_IMPORTED_MODULE_0__/* .logDetail */ .Sg)(ci, line);
+	}
 };
 const clusterLines = ({ cluster, silentMembers = [], }) => {
-	const refusing = silentMembers.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
+	const refusing = silentMembers.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .authenticationRefusal */ .dz)(reason) !== undefined);
 	const unanswered = silentMembers.length > 0 ? 'no cluster answers' : 'no running cluster was found';
 	const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
 	return [
 		...silentMembers.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
-		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
+		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
 	];
 };
 const describeMissingData = (host) => host.isMovingData
 	? 'its data is being moved'
-	: (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .ourMemberHoldsData */ .fm)(host)
-		? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
+	: (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .ourMemberHoldsData */ .fm)(host)
+		? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
 		: 'no data';
 const summarizeHost = (host) => {
 	const { machine, service, binaries, hasMemberData, adopted, container } = host;
@@ -1180,4 +1202,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7f30ec4adb6c85cbab76599fb02a3f6887020e58e6b3dcfea49bb3c98c4a3780') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');

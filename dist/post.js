@@ -3089,6 +3089,7 @@ const githubCi = (redact) => {
 	};
 	return {
 		group: (title, work) => group(sanitize(title), work),
+		collapsesGroups: true,
 		info: (text) => info(sanitize(text)),
 		progress: throttleLines((text) => info(sanitize(text))),
 		debugging: isDebug(),
@@ -3134,6 +3135,7 @@ const POST_STEP_STATE = {
 	notification: 'notification',
 	finished: 'finished',
 };
+const logDetail = (log, line) => log.collapsesGroups ? log.info(line) : log.debug(line);
 const detectSystem = (env) => {
 	if (env['GITHUB_ACTIONS'] === 'true')
 		return 'github';
@@ -3729,6 +3731,7 @@ const plan_comment_parsePlanMarker = (body) => {
 	const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
 	return commit === undefined ? undefined : { commit, digest };
 };
+const hasPlan = ({ body }, { digest, equivalentDigests = [] }) => digest !== '' && [digest, ...equivalentDigests].includes(plan_comment_parsePlanMarker(body ?? '')?.digest ?? '');
 const findPlanComment = async (repository, pull, subjects) => {
 	const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
 	return ownPosts(repository, comments, subjects).at(-1);
@@ -3851,7 +3854,7 @@ const updateComment = async (notification, access) => {
 	const repository = await openRepository(access);
 	const { api, path } = repository;
 	const existing = await findPlanComment(repository, pull.number, subjects);
-	const isSamePlan = existing && digest !== '' && plan_comment_parsePlanMarker(existing.body ?? '')?.digest === digest;
+	const isSamePlan = existing && hasPlan(existing, notification);
 	if (isSamePlan && (await isCommentApproved(repository, pull, existing)))
 		return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`);
 	const body = [

@@ -55,6 +55,7 @@ export const hostsThat = (
       archiveFor: () => Promise.reject(new Error('not here')),
     },
     say: (line) => void said.push(line),
+    detail: (line) => void said.push(line),
     debug: () => undefined,
     notice: (text) => void said.push(text),
     warn: (message) => void said.push(`warning: ${renderMessage(message)}`),

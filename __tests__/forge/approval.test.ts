@@ -206,7 +206,7 @@ const whyOf = (result: object | undefined) => (result && 'unmet' in result ? res
 
 describe('an approval after "Update branch"', () => {
   /** Updates the branch as GitHub does, and runs the plan job for the new commit. */
-  const update = async (digest: string, reviewedCommit = UPDATED) => {
+  const update = async (digest: string, reviewedCommit = UPDATED, equivalentDigests: string[] = []) => {
     const { github, access, env } = await startApproved()
     Object.assign(github.pulls[0]!, { head: UPDATED })
     github.pushes.push({ after: UPDATED, by: 'ada' })
@@ -215,14 +215,20 @@ describe('an approval after "Update branch"', () => {
     writeFileSync(env.GITHUB_EVENT_PATH, JSON.stringify(event))
     const plan = async () => {
       const about = { cluster: 'production', subjects: [REQUEST.subject] } as const
-      await notify({ kind: 'comment', ...about, digest, markdown: 'The new text' }, access)
-      return checkBeforeMerge({ subject: REQUEST.subject, digest }, access)
+      await notify({ kind: 'comment', ...about, digest, equivalentDigests, markdown: 'The new text' }, access)
+      return checkBeforeMerge({ subject: REQUEST.subject, digest, equivalentDigests }, access)
     }
     return { github, plan, deploy: () => findApproval(REQUEST, access) }
   }
 
   it('stays valid if the plan is the same', async () => {
     const { plan, deploy } = await update(DIGEST)
+    expect(await plan()).toBeUndefined()
+    expect(await deploy()).toMatchObject({ digest: DIGEST, reviewer: 'bob' })
+  })
+
+  it('stays valid if only the leader has changed, which a first stage spares', async () => {
+    const { plan, deploy } = await update('e'.repeat(64), UPDATED, [DIGEST])
     expect(await plan()).toBeUndefined()
     expect(await deploy()).toMatchObject({ digest: DIGEST, reviewer: 'bob' })
   })
@@ -247,7 +253,7 @@ describe('an approval after "Update branch"', () => {
   })
 
   it('is withdrawn by a failed plan', async () => {
-    const { plan, deploy } = await update('')
+    const { plan, deploy } = await update('', UPDATED, [DIGEST])
     await plan()
     expect(whyOf(await deploy())).toMatchObject({ why: 'the last plan of pull request #7 failed' })
   })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { alarmAdvice } from '../../src/cluster/status/alarms.js'
 import { alarmWarnings } from '../../src/health/advice.js'
-import { findingMessage } from '../../src/health/finding.js'
+import { findingMessage, memberCause, mergedMessages } from '../../src/health/finding.js'
 import { versionAdvisories, verdictWarnings } from '../../src/run/health/check.js'
 import { good, IDS, member, withAlarms, withMembers, withStatus } from '../cluster/answers.fixture.js'
 import { endpoint, verdict } from '../report/samples.js'
@@ -121,3 +121,30 @@ it.each([
     expect(warnings({ members, isDiagnosis: reportsPast })).toEqual(expected)
   },
 )
+
+it('one cause on several members is one warning', () => {
+  const full = (size: number) => ({ dbSize: size * MIB, dbSizeQuota: 100 * MIB })
+  const statuses = [85, 85, 90].map((size, at) => withStatus(at, full(size)).endpoints[at]!)
+  const seen = verdictOn({}, { ...good, endpoints: statuses })
+  expect(seen.findings).toHaveLength(3)
+  expect(verdictWarnings(seen)).toMatchInlineSnapshot(`
+    [
+      "etcd-10.0.0.1, etcd-10.0.0.2: the database of each is at 85 % of its quota of 100 MiB; when it is full, the cluster accepts no writes; the database of etcd-10.0.0.3 is at 90 % of its quota of 100 MiB; when it is full, the cluster accepts no writes: the diagnose operation shows what fills it, and what helps",
+    ]
+  `)
+})
+
+it('advice that names the host is merged too, but different advice is not', () => {
+  const clock = (name: string, next = `run timedatectl on ${name}`) =>
+    ({
+      kind: 'settings',
+      severity: 'warning',
+      members: [name],
+      ...memberCause(name, 'is late'),
+      next,
+    }) as const
+  expect(mergedMessages([clock('m1'), clock('m10'), clock('m3', 'wait')])).toEqual([
+    'm1, m10: each is late: run timedatectl on each host',
+    'm3 is late: wait',
+  ])
+})

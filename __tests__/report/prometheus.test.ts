@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { evaluateHealth } from '../../src/health/evaluate.js'
 import { METRICS_PORT_CLOSED } from '../../src/health/metrics-port.js'
 import { unavailable } from '../../src/health/reading.js'
-import { verdictLines } from '../../src/report/lines.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import {
@@ -190,11 +189,4 @@ it('the latencies output omits a stopped member in a check without root', () => 
 
 it('the latencies output is empty if no host answers a health check', () => {
   expect(outputsOf({ verdict: undefined })).toMatchObject({ latencies: '{}', 'max-latency-ms': '' })
-})
-
-it('the log explains why "took" differs from the latency', () => {
-  expect(verdictLines(verdictOn({ readLatencies: reads }))).toContain(
-    '"took" is one read with its connection setup. The reported latency is the median of several reads on an open connection.',
-  )
-  expect(verdictLines(verdictOn({})).join()).not.toContain('"took"')
 })

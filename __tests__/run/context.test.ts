@@ -95,9 +95,10 @@ describe('progress reporting during a rolling change', () => {
     ])
   })
 
-  it('logs a decision, such as a leadership transfer, as a notice with its time', () => {
-    const { listener, notices } = setUp()
+  it('logs a decision, such as a leadership transfer, with its time and without an annotation', () => {
+    const { listener, lines, notices } = setUp()
     listener.decided?.('leadership transferred from a to b')
-    expect(notices).toEqual([expect.stringMatching(/^leadership transferred from a to b at [\d:]{8} UTC$/)])
+    expect(notices).toEqual([])
+    expect(lines).toEqual([expect.stringMatching(/^leadership transferred from a to b at [\d:]{8} UTC$/)])
   })
 })

@@ -83,6 +83,8 @@ export interface StageContext {
   readonly cleanupSites: readonly Site[]
   readonly startedAt: Date
   readonly say: (line: string) => void
+  /** Writes a line that needs no action, unless the log would show it without being asked. */
+  readonly detail: (line: string) => void
   /** Writes a line that appears only in debug output. */
   readonly debug: (line: string) => void
   /** Adds a notice to the job's annotations. */
@@ -106,7 +108,7 @@ export interface StageContext {
 /** The context of a step that was planned from an observation of the hosts and the cluster. */
 export interface ApplyContext extends StageContext {
   readonly hosts: readonly HostContext[]
-  readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade' | 'rollout'>
+  readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade' | 'rollout' | 'remaining'>
   /** A clause for failures that describes the state before this step has changed anything. */
   readonly unchangedState: StateFacts
   readonly fileProvider: FileProvider

@@ -37,6 +37,10 @@ const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
 const isHeldBack = ({ rollout }: TaskInput['plan'], name: string): boolean =>
   rollout?.remaining.includes(name) === true
 
+/** The next stage is in a later run or, if this step only prepares for one, in a later step. */
+const isInNextStage = (plan: TaskInput['plan'], name: string): boolean =>
+  plan.rollout ? isHeldBack(plan, name) : plan.remaining?.includes(name) === false
+
 /** Returns the version that a member must serve afterwards. If the input is omitted, it keeps its own. */
 const versionAfter = ({ desired: { release }, observed, plan }: TaskInput, member: Member): string =>
   release.isRetained || isHeldBack(plan, member.name)
@@ -77,7 +81,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       needsChange: restarting.includes(member.name),
-      ...(isHeldBack(plan, member.name) && { heldBack: true }),
+      ...(isInNextStage(plan, member.name) && { heldBack: true }),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),

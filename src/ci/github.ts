@@ -24,6 +24,7 @@ export const githubCi = (redact: (text: string) => string): Ci => {
     }
   return {
     group: (title, work) => core.group(sanitize(title), work),
+    collapsesGroups: true,
     info: (text) => core.info(sanitize(text)),
     progress: throttleLines((text) => core.info(sanitize(text))),
     debugging: core.isDebug(),

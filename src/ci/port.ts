@@ -27,6 +27,8 @@ export interface Log {
   group<T>(title: string, work: () => Promise<T>): Promise<T>
   /** Prints the title of the current section now. Absent in a log that prints titles immediately. */
   readonly showHeading?: () => void
+  /** Set if sections are collapsed until the reader opens them. */
+  readonly collapsesGroups?: true
   info(line: string): void
   /** Prints a line that is not part of the result to standard error. Absent in GitHub's log. */
   readonly infoToStderr?: (line: string) => void
@@ -44,6 +46,10 @@ export interface Log {
   /** Shows a warning. The job continues. */
   readonly warning: (message: Message) => void
 }
+
+/** Prints a line of a section that needs no action: where sections are collapsed, or else in debug output. */
+export const logDetail = (log: Log, line: string): void =>
+  log.collapsesGroups ? log.info(line) : log.debug(line)
 
 /** A log that can also print the final error of a run. */
 export interface ErrorLog extends Log {

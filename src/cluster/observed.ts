@@ -173,6 +173,8 @@ export interface Observed {
   readonly histories?: readonly MemberHistory[]
   /** The history of each member's settings; read only if members change or leave, or versions differ. */
   readonly settingsHistories?: readonly SettingsHistory[]
+  /** The member that the first stage of `stop-after` restarts only if it must: usually the leader. */
+  readonly sparedMember?: string
   /** One for each host; read only for `restart` and `reboot`. */
   readonly boots?: readonly BootFacts[]
   /** The data that was set aside; read only for `remove-old-data`. */

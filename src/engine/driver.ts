@@ -272,7 +272,7 @@ export interface RolloutTask {
     readonly version: string
     /** True if it needs the change. Other members only take part in the gates. */
     readonly needsChange: boolean
-    /** True if `stop-after` leaves its change to a later run. */
+    /** True if the next stage of `stop-after` may restart it, in a later step or run. */
     readonly heldBack?: boolean
     /**
      * True if an earlier run's rollback timer was running when the task was built. The timer may fire before
@@ -372,7 +372,7 @@ export interface RolloutListener {
   waiting?(reason: string): void
   /** Reports that a member was defragmented and is healthy. */
   defragmented?(sizes: Defragmented): void
-  /** Reports a decision that deserves a notice, as a sentence without a period. */
+  /** Reports a decision that clients may notice, as a sentence without a period. */
   decided?(what: string): void
   /** Reports a skipped check and the reason, as a sentence without a period. */
   checkSkipped?(what: string): void

@@ -3,7 +3,7 @@ import { Failure, type FailureFacts } from '../failure.js'
 import { pause } from '../time/abort.js'
 import { explainApiError, unlessDenied, withRetries } from './api.js'
 import { protectionWarning, readBranch } from './branch.js'
-import { findPlanComment, parsePlanMarker } from './plan-comment.js'
+import { findPlanComment, hasPlan, parsePlanMarker, type PlanDigests } from './plan-comment.js'
 import type { PullRequest } from './pushes.js'
 import {
   type ApiAccess,
@@ -72,7 +72,7 @@ export const findApproval = (request: ApprovalRequest, access: ApiAccess): Promi
  * reject its approvals. Without any approval, branch protection blocks the merge by itself.
  */
 export const checkBeforeMerge = (
-  { subject, digest }: { readonly subject: string; readonly digest: string },
+  { subject, ...plan }: PlanDigests & { readonly subject: string },
   access: ApiAccess,
 ): Promise<Refusal | undefined> =>
   resultOrRefusal(async () => {
@@ -81,7 +81,7 @@ export const checkBeforeMerge = (
     const repository = await openRepository(access)
     const what = 'the deploy would be refused after the merge'
     const comment = await findPlanComment(repository, number, [subject])
-    if (comment === undefined || parsePlanMarker(comment.body ?? '')?.digest !== digest)
+    if (comment === undefined || !hasPlan(comment, plan))
       throw new NotApproved(`pull request #${number} has no comment with this plan`, {
         what,
         next: 'set notify: comment, or fix the cause in its warning, and re-run this job',

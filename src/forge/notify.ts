@@ -1,7 +1,7 @@
 // Posts the plan comment, or opens and closes the alert issue. The post step bundles this file too.
 import { type Alert, updateIssue } from './alert-issue.js'
 import { explainApiError, withRetries } from './api.js'
-import { findPlanComment, parsePlanMarker, planMarker } from './plan-comment.js'
+import { findPlanComment, hasPlan, type PlanDigests, planMarker } from './plan-comment.js'
 import { type ApiAccess, openRepository, type Post, pullRequestOfEvent, runUrl } from './repository.js'
 import { isCommentApproved } from './reviews.js'
 
@@ -14,9 +14,8 @@ interface NotificationBase {
   readonly subjects: readonly [string, ...string[]]
 }
 
-interface CommentNotification extends NotificationBase {
+interface CommentNotification extends NotificationBase, PlanDigests {
   readonly kind: 'comment'
-  readonly digest: string
   readonly markdown: string
 }
 
@@ -65,7 +64,7 @@ const updateComment = async (notification: CommentNotification, access: ApiAcces
   const repository = await openRepository(access)
   const { api, path } = repository
   const existing = await findPlanComment(repository, pull.number, subjects)
-  const isSamePlan = existing && digest !== '' && parsePlanMarker(existing.body ?? '')?.digest === digest
+  const isSamePlan = existing && hasPlan(existing, notification)
   if (isSamePlan && (await isCommentApproved(repository, pull, existing)))
     return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`)
   const body = [

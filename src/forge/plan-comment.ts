@@ -16,6 +16,16 @@ export const parsePlanMarker = (body: string): PlannedCommit | undefined => {
   return commit === undefined ? undefined : { commit, digest }
 }
 
+/** The digest of a plan, and those that the same plan has with another leader. */
+export interface PlanDigests {
+  /** Empty if the plan failed. */
+  readonly digest: string
+  readonly equivalentDigests?: readonly string[] | undefined
+}
+
+export const hasPlan = ({ body }: Post, { digest, equivalentDigests = [] }: PlanDigests): boolean =>
+  digest !== '' && [digest, ...equivalentDigests].includes(parsePlanMarker(body ?? '')?.digest ?? '')
+
 export const findPlanComment = async (
   repository: Repository,
   pull: number,

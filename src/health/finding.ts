@@ -1,3 +1,4 @@
+import { groupBy } from '../cluster/group-by.js'
 import type { NextStep } from '../failure.js'
 import type { HealthKind } from './kind.js'
 import type { HealthFinding as ReportedFinding } from './reported-finding.js'
@@ -55,3 +56,26 @@ export const causeWithEvidence = ({ cause, evidence }: ReportedFinding): string 
 
 export const findingMessage = (finding: ReportedFinding): string =>
   [causeWithEvidence(finding), finding.next].filter(Boolean).join(': ')
+
+/** Returns one message for the findings of a kind that have the same advice, apart from the host it names. */
+export const mergedMessages = (findings: readonly HealthFinding[]): readonly string[] =>
+  groupBy(findings, (one) => `${one.kind} ${adviceForAll(one) || one.cause}`).map((group) =>
+    group.length === 1
+      ? findingMessage(group[0])
+      : [mergedCauses(group).join('; '), adviceForAll(group[0])].filter(Boolean).join(': '),
+  )
+
+const adviceForAll = ({ members: [member, ...others], next }: HealthFinding): string =>
+  member === undefined || others.length > 0 ? next : next.replaceAll(` on ${member}`, ' on each host')
+
+const mergedCauses = (findings: readonly HealthFinding[]): readonly string[] => {
+  const ofEach = (one: HealthFinding): string =>
+    one.members.length === 1
+      ? causeWithEvidence(one).replace(one.members[0]!, 'each')
+      : causeWithEvidence(one)
+  return groupBy(findings, ofEach).map((same) =>
+    same.length === 1
+      ? causeWithEvidence(same[0])
+      : `${same.flatMap(({ members }) => members).join(', ')}: ${ofEach(same[0])}`,
+  )
+}

@@ -289,25 +289,13 @@ const fetchMetrics = async (get: MetricsGetter, timeoutMs: number, stopAt: RegEx
   return reply.kind === 'answered' && reply.status === 200 ? reply.body : ''
 }
 
-const fetchMetric = async (
-  site: MetricsRoute,
-  timeoutMs: number,
-  name: string,
-): Promise<number | undefined> =>
-  metricValue(await fetchMetrics(metricsGetter(site), timeoutMs, completeLinePattern(name)), name)
-
-/** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */
-export const readQuota = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {
-  const quota = (await fetchMetric(site, timeoutMs, 'etcd_server_quota_backend_bytes')) ?? 0
-  // A negative value disables the quota.
-  return quota > 0 ? quota : undefined
-}
-
 /** Reads a member's revision as decimal text. Returns undefined without metrics. Never rejects. */
 export const revisionFromMetrics = async (
   site: MetricsRoute,
   timeoutMs: number,
 ): Promise<string | undefined> => {
-  const revision = (await fetchMetric(site, timeoutMs, 'etcd_debugging_mvcc_current_revision')) ?? -1
+  const name = 'etcd_debugging_mvcc_current_revision'
+  const revision =
+    metricValue(await fetchMetrics(metricsGetter(site), timeoutMs, completeLinePattern(name)), name) ?? -1
   return Number.isSafeInteger(revision) && revision >= 0 ? String(revision) : undefined
 }

@@ -111,7 +111,10 @@ const memberVersion = ({ member, host }: ObservedMember, cluster: ClusterObserve
   host.binaries.etcd?.version ??
   ''
 
-const readAuthentication = ({ member, site }: ObservedMember): Promise<UpgradeFacts> =>
+export const readAuthentication = ({
+  member,
+  site,
+}: Pick<ObservedMember, 'member' | 'site'>): Promise<UpgradeFacts> =>
   runEtcdctl(site, statusWithUnknownUser({ endpoint: member.clientUrl })).then(
     (result) => {
       const authentication = parseAuthenticationStatus(result)

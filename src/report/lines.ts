@@ -96,20 +96,10 @@ const stepLines = (plan: ShownReadyPlan): readonly string[] => [
 /** Renders the verdict as `etcdctl endpoint health` does, then its problems, notes and skipped checks. */
 export const verdictLines = (verdict: HealthVerdict, from?: SignalSource): readonly string[] => [
   ...healthLines(verdict, from),
-  ...tookExplanation(verdict, from),
   ...verdict.problems.map(({ text }) => `problem: ${text}`),
   ...(verdict.notes ?? []).map((note) => `note: ${note}`),
   ...uncheckedItems(verdict).map((text) => `not checked: ${text}`),
 ]
-
-const tookExplanation = ({ endpoints }: HealthVerdict, from?: SignalSource): readonly string[] => {
-  if (!endpoints.some(({ latencyMethod }) => latencyMethod === 'reads' || latencyMethod === 'batch'))
-    return []
-  const overhead = from === 'metrics' ? 'the path from this machine' : 'its connection setup'
-  return [
-    `"took" is one read with ${overhead}. The reported latency is the median of several reads on an open connection.`,
-  ]
-}
 
 /** Returns a line for each endpoint, in etcdctl's wording unless only the metrics port was queried. */
 export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): string[] => {

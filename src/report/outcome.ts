@@ -135,6 +135,8 @@ export interface RunResults {
   readonly recorded?: RecordedFacts | undefined
   /** The plan's digest; absent if there is no plan or it is blocked. */
   readonly planDigest?: string | undefined
+  /** The digests that the same plan has with another leader. A deploy accepts each of them. */
+  readonly equivalentDigests?: readonly string[] | undefined
   /** The canary's figures; absent if no canary ran. */
   readonly writeGap?: WriteGap | undefined
   /** The snapshot, if one was taken. */

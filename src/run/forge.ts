@@ -74,7 +74,7 @@ export const sendNotification = async (
 export const failIfApprovalIsInvalid = async (
   ci: Ci,
   source: GivenInputs,
-  { operation, plan, planDigest: digest, failure }: Outcome,
+  { operation, plan, planDigest: digest, equivalentDigests, failure }: Outcome,
   { signal, redact }: { readonly signal: AbortSignal; readonly redact: (text: string) => string },
 ): Promise<void> => {
   if (source.read('expect-plan') !== FROM_PULL_REQUEST || !isPlanOnly(operation) || failure !== undefined)
@@ -82,9 +82,12 @@ export const failIfApprovalIsInvalid = async (
   if (plan === undefined || digest === undefined || planKind(plan) === 'none') return
   const { checkBeforeMerge } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
   const subject = `${clusterNames(source)[0]} ${operation}`
-  const refusal = await checkBeforeMerge({ subject, digest }, accessFor(ci, source, signal)).catch(
-    (error: unknown) => ({ unverified: { what: `the approval was not checked: ${errorSentence(error)}` } }),
-  )
+  const refusal = await checkBeforeMerge(
+    { subject, digest, equivalentDigests },
+    accessFor(ci, source, signal),
+  ).catch((error: unknown) => ({
+    unverified: { what: `the approval was not checked: ${errorSentence(error)}` },
+  }))
   if (refusal === undefined) return
   // `unmet`: the plan is not approved. `unverified`: the approval could not be checked.
   const error = new Failure('unmet' in refusal ? refusal.unmet : refusal.unverified)

@@ -1,4 +1,5 @@
 /** Connects to a cluster, locks it and observes it. */
+import { logDetail } from '../ci/port.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
@@ -138,6 +139,7 @@ const logHosts = ({ ci }: Run, { hosts }: Observed): void => {
     const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(clockSkewMs))}`
     const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`
     if (isRunning && !isSkewed) ci.debug(line)
+    else if (service.loadState === 'not-found' && !hasMemberData && !isSkewed) logDetail(ci, line)
     else ci.info(line)
   }
 }
@@ -148,7 +150,10 @@ const logHosts = ({ ci }: Run, { hosts }: Observed): void => {
  */
 const logCluster = ({ ci, progress }: Run, observed: Observed): void => {
   progress.before ??= observed.cluster?.statuses
-  for (const line of clusterLines(observed)) ci.info(line)
+  for (const line of clusterLines(observed)) {
+    if (observed.silentMembers?.length) ci.info(line)
+    else logDetail(ci, line)
+  }
 }
 
 /** Returns a line for each member that is unreachable or denies the login, and one for the cluster. */

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { blocksOf, workflowsOn } from '../../docs/quick-start.js'
-import { gitIn } from '../../workflows/git.js'
 import { LATEST, missingIn } from '../support/lab.js'
 import type { Intent } from './checker.js'
 import { DEFAULT_RELEASE, HOSTS, newUser, type User } from './user.js'
@@ -16,7 +15,6 @@ const LOOKS: Intent = { healthy: true, looks: true }
 
 let user: User
 
-const git = (...args: readonly string[]): string => gitIn(user.repository)(...args)
 const inTerminal = (intent: Intent, commands: string) =>
   user.checker.check(intent, () => user.paste(commands))
 const openIssues = (): readonly string[] =>
@@ -60,22 +58,7 @@ test('the workflows back up and check a healthy cluster unnoticed, and report a 
   expect(openIssues()).toEqual([])
 })
 
-/** Proposes an edit of the cluster file, and merges it after its plan is posted. Returns a function that approves it. */
-const mergeUnapproved = async (edit: string): Promise<() => void> => {
-  git('switch', '--create', 'change')
-  await user.paste(`sed -i '${edit}' etcd-clusters.yml`)
-  git('commit', '--all', '--message', 'Change the cluster')
-  const pull = { number: 1, head: git('rev-parse', 'HEAD'), author: 'author', commit: '' }
-  git('switch', 'main')
-  user.github.pushes.push({ after: pull.head, by: pull.author })
-  user.github.pulls.push(pull)
-  user.github.permissions = { reviewer: 'write' }
-  await start(LOOKS, 'plan', { name: 'pull_request_target', pullRequest: pull })
-  expect(user.github.comments).toHaveLength(1)
-  git('merge', '--no-ff', '--message', 'Merge the pull request', 'change')
-  pull.commit = git('rev-parse', 'main')
-  return () => void user.github.addReview('reviewer', 'APPROVED', pull.head)
-}
+const mergeUnapproved = (edit: string) => user.mergeUnapproved(edit, (event) => start(LOOKS, 'plan', event))
 
 test('the deploy workflow applies a merged change only after a second person has approved it', async () => {
   await followReadme()

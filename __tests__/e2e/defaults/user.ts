@@ -13,6 +13,7 @@ import { startGitHub } from '../../forge/github-server.js'
 import { gitIn } from '../../workflows/git.js'
 import { ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { blankHosts, e2eLab } from '../support/lab.js'
+import type { ClientTls } from '../support/member-gateway.js'
 import { clientCertificate } from '../support/openssl.js'
 import { newChecker, type Run } from './checker.js'
 import { type Event, runWorkflow } from './workflow-run.js'
@@ -125,16 +126,35 @@ export const newUser = async () => {
         mirror,
       }),
 
+    /**
+     * Proposes an edit of the cluster file, and merges it after `plan` has posted its comment. Returns a
+     * function that approves it.
+     */
+    mergeUnapproved: async (edit: string, plan: (event: Event) => Promise<unknown>): Promise<() => void> => {
+      const git = gitIn(terminal.cwd)
+      git('switch', '--create', 'change')
+      await paste(`sed -i '${edit}' etcd-clusters.yml`)
+      git('commit', '--all', '--message', 'Change the cluster')
+      const pull = { number: 1, head: git('rev-parse', 'HEAD'), author: 'author', commit: '' }
+      git('switch', 'main')
+      github.pushes.push({ after: pull.head, by: pull.author })
+      github.pulls.push(pull)
+      github.permissions = { reviewer: 'write' }
+      await plan({ name: 'pull_request_target', pullRequest: pull })
+      expect(github.comments).toHaveLength(1)
+      git('merge', '--no-ff', '--message', 'Merge the pull request', 'change')
+      pull.commit = git('rev-parse', 'main')
+      return () => void github.addReview('reviewer', 'APPROVED', pull.head)
+    },
+
     /** Gives the checker a client certificate, which openssl signs with the user's CA. */
-    connectApplication: async (certFile = join(keysDir, 'ca.pem')): Promise<void> => {
+    connectApplication: async (certFile = join(keysDir, 'ca.pem')): Promise<ClientTls> => {
       const pair = await clientCertificate({
         ca: { ...lab.ca, certFile, keyFile: join(keysDir, 'ca-key.pem') },
       })
-      await checker.connect({
-        ca: readFileSync(certFile, 'utf8'),
-        cert: pair['client-cert']!,
-        key: pair['client-key']!,
-      })
+      const tls = { ca: readFileSync(certFile, 'utf8'), cert: pair['client-cert']!, key: pair['client-key']! }
+      await checker.connect(tls)
+      return tls
     },
 
     leave: async (): Promise<void> => {

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
+import { moveLeaderTo } from '../support/leader.js'
 import { runningCluster } from '../support/running-cluster.js'
 import { runningArgv, succeeded } from '../support/shape.js'
 
@@ -30,6 +31,7 @@ test('a cluster keeps its flags through repairs and a restore that omit etcd-arg
   succeeded(await go({ operation: 'restore', 'restore-from': 'latest' }))
   expect(await whoHas(HISTORY)).toEqual([true, true, true])
 
+  await moveLeaderTo(cluster, 3)
   succeeded(await go({ 'etcd-args': `${HISTORY}\n${TXN}`, 'stop-after': '1' }))
   expect(kindsOf(await go())).toEqual(['flags-ambiguous'])
   await cluster.lab.on(1, 'systemctl stop etcd')

@@ -71,9 +71,9 @@ describe('log and summary', () => {
     )
   })
 
-  test("leadership transfers and snapshots are notices, and annotations stay within GitHub's limit of ten", () => {
+  test("leadership transfers are logged, snapshots are notices, and annotations stay within GitHub's limit of ten", () => {
     const said = notices(rolled)
-    expect(said.join('\n')).toMatch(/^leadership transferred from etcd-\S+ to etcd-\S+ at \S+ UTC$/m)
+    expect(rolled.log).toMatch(/^leadership transferred from etcd-\S+ to etcd-\S+ at \S+ UTC$/m)
     expect(said.join('\n')).toMatch(/^snapshot of etcd-\S+: \/var\/backups\/etcd\//m)
     for (const list of [said, rolled.warnings, rolled.errors]) expect(list.length).toBeLessThanOrEqual(10)
     expect(rolled.errors).toEqual([])

@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { runningCluster } from '../support/running-cluster.js'
 import { advisedInputs, kindsOf } from '../support/findings.js'
 import { labCommand, LATEST } from '../support/lab.js'
+import { moveLeaderTo } from '../support/leader.js'
 import { failed } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
 
@@ -54,7 +55,7 @@ test("a member's crash during a minor upgrade blocks the rest until the restart 
   const approved = await plan()
   expect(approved.exitCode, shownLog(approved)).toBe(0)
   expect(
-    approved.summary.match(/ ago \| no crash \| no findings \| [\d.]+ ms/g),
+    approved.summary.match(/ ago \| no crash \| no findings \| [\d.]+ ms \| \d+ MiB/g),
     approved.summary,
   ).toHaveLength(2)
 
@@ -74,6 +75,7 @@ test('a crash with staged settings blocks further members, but not their rollbac
   onTestFinished(cluster.leave)
   const crash = () => cluster.lab.on(1, 'systemctl kill -s KILL etcd; sleep 1; systemctl restart etcd')
 
+  await moveLeaderTo(cluster, 3)
   passed(await cluster.go(NEW, { ...setting(200), 'stop-after': '1' }))
   await crash()
   passed(await cluster.go(NEW, { ...setting(201), 'stop-after': '1' }))
@@ -84,6 +86,7 @@ test('a crash with staged settings blocks further members, but not their rollbac
   expect(kindsOf(await cluster.go(NEW, { 'etcd-args': '' }))).toEqual(['flags-ambiguous'])
   passed(await cluster.go(NEW))
 
+  await moveLeaderTo(cluster, 3)
   passed(await cluster.go(NEW, { ...setting(202), 'stop-after': '1' }))
   // A process that is killed while systemd stops it has not crashed.
   await cluster.lab.on(

@@ -9,6 +9,7 @@ import { FAILS_AT_START, START_FAILURE } from '../../../lab/start-failure.js'
 import { longUnless } from '../../long.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { moveLeaderTo } from '../support/leader.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const [OLD, NEW] = LATEST
@@ -19,6 +20,7 @@ let cluster: RunningCluster | undefined
 beforeEach(async ({ skip }) => {
   skip(missingIn(await e2eLab(), [OLD, NEW]).length > 0)
   cluster = await runningCluster(3, OLD)
+  await moveLeaderTo(cluster, 3)
   passed(await cluster.go(NEW, { 'stop-after': 'all-but-one' }))
   await cluster.lab.command('wipe', '3')
 })

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { FormName } from '../../../lab/layouts/lay-out.js'
 import type { RunResult } from '../../../lab/runner.js'
@@ -6,6 +6,7 @@ import { adopt } from '../support/adopted.js'
 import { runningCluster } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, LATEST, missingIn, OLD as OLDEST } from '../support/lab.js'
+import { leadFromLast } from '../support/leader.js'
 import type { ClientTls } from '../support/member-gateway.js'
 import { shownLog } from '../support/shape.js'
 import { startStreamingClients, type StreamingClients } from '../support/streaming-clients.js'
@@ -106,7 +107,10 @@ const deployApproved = async (
   return deployed
 }
 
+const addressesOf = ({ urls }: Cluster): readonly string[] => urls.map((url) => new URL(url).hostname)
+
 const deployStage = async (cluster: Cluster, limit: string, counts: readonly [number, number]) => {
+  if (counts[0] === 0) await leadFromLast(addressesOf(cluster), cluster.client)
   const deployed = await deployApproved(cluster, { version: NEW, 'stop-after': limit }, counts)
   const endpoints = JSON.parse(deployed.outputs['endpoints']!) as readonly { name: string }[]
   expect(remainingOf(deployed)).toEqual(endpoints.slice(counts[1]).map(({ name }) => name))
@@ -179,6 +183,28 @@ describe.for([
   )
 })
 
+test('the first stage of an adopted cluster restarts a follower, and its approval survives an election', async ({
+  skip,
+}) => {
+  skip(missingIn(await e2eLab(), [OLDEST, OLD]).length > 0)
+  const cluster = await adoptedCluster(3, OLDEST)
+  onTestFinished(() => cluster.leave())
+  const [first = '', second = '', third = ''] = addressesOf(cluster)
+  const stage = { version: OLD, 'stop-after': '1' }
+  await leadFromLast([third, second, first], cluster.client)
+  const plan = await cluster.succeed('plan', stage)
+  // The members serve no metrics port, and have no authentication.
+  expect(shownLog(plan)).not.toMatch(/leadership transfer|without a login/)
+
+  await leadFromLast([first, third, second], cluster.client)
+  const deployed = await cluster.succeed('deploy', { ...stage, 'expect-plan': plan.outputs['plan-digest']! })
+  expect(await versionsOf(cluster)).toEqual([OLDEST, OLD, OLDEST])
+  expect(shownLog(deployed)).not.toMatch(/could not check|cannot check/)
+
+  const paused = await cluster.succeed('plan', stage)
+  expect(shownLog(paused).match(/read latency [\d.]+ ms, memory \d+ MiB/g), shownLog(paused)).toHaveLength(3)
+})
+
 describe.for([
   { form: 'own', old: OLDEST, next: OLD },
   { form: 'own', old: OLD, next: NEW },
@@ -192,6 +218,7 @@ describe.for([
       const cluster = await (form === 'own' ? ownCluster(3, old) : adoptedCluster(3, old, 'etcdadm'))
       const paused = { version: next, 'stop-after': 'all-but-one' }
       const pauseAndLoseLastMember = async (): Promise<void> => {
+        await leadFromLast(addressesOf(cluster), cluster.client)
         await cluster.succeed('deploy', paused)
         await cluster.lab.command('wipe', '3')
       }

@@ -37,6 +37,18 @@ describe('the releases that an upgrade crosses', () => {
   })
 
   it.each([
+    ['3.5.16', '3.5.30', true],
+    ['3.5.16', '3.5.32', false],
+    ['3.5.28', '3.5.30', false],
+    ['3.5.33', '3.6.11', true],
+    ['3.5.33', '3.6.12', false],
+    ['3.5.33', '3.7.0', false],
+  ])('from %s to %s take endpoint status from ordinary users: %s', (from, target, expected) => {
+    const changes = knownChangesBetween(from, target, member)
+    expect(changes.some(({ text }) => text.includes('endpoint status'))).toBe(expected)
+  })
+
+  it.each([
     ['3.6.14', '3.6.15'],
     ['3.6.15', '3.5.33'],
   ])('include no known change from %s to %s', (from, target) => {

@@ -292,7 +292,7 @@ export const stageFilesForRestarts = async (
 ): Promise<void> => {
   await awaitAllThenThrowFirst(
     itemsWithHosts(context, items).map(({ item, host }) =>
-      logDuration(context, host, 'new files staged', () => stageMember(item, context, host)),
+      logDuration({ say: context.detail }, host, 'new files staged', () => stageMember(item, context, host)),
     ),
   )
 }

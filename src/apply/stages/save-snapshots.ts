@@ -240,7 +240,7 @@ export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyCo
   // etcd rejects new members until the cluster version has risen.
   await waitForClusterVersion(context, targets, olderVersion)
   for (const { host } of itemsWithHosts(context, items)) void context.audit(host, 'raft snapshot saved')
-  context.say(`every member has saved a raft snapshot, in ${formatDuration(performance.now() - began)}`)
+  context.detail(`every member has saved a raft snapshot, in ${formatDuration(performance.now() - began)}`)
 }
 
 /**

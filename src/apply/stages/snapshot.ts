@@ -104,13 +104,13 @@ const takeAndLogSnapshot = async (
   const taken = await takeSnapshot(source, request, startedAt)
   activity.clear(PROGRESS_KEY)
   // The last line of a backup has the path and the revision.
-  if (desired.operation === 'backup') say(`snapshot of ${taken.member}: ${taken.size} bytes`)
+  if (desired.operation === 'backup') context.detail(`snapshot of ${taken.member}: ${taken.size} bytes`)
   else
     context.notice(
       `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
     )
   if (taken.comparedWith.length > 0)
-    say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
+    context.detail(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
   // A single member has no other to compare with, so its skipped checks appear only in the final message.
   const hasOtherMembers = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
   const report = hasOtherMembers ? context.warn : context.debug

@@ -14,6 +14,8 @@ export interface MemberFacts {
 export interface KnownChange {
   /** The first release with the change in each minor, oldest first. All later minors have it too. */
   readonly since: readonly [string, ...string[]]
+  /** The releases that took the change back, in the same form. */
+  readonly until?: readonly [string, ...string[]]
   /** The part of the plan that shows it. */
   readonly shownIn: 'warnings' | 'clientEffects' | 'notes'
   /** One clause that follows "from etcd X.Y.Z on,". Backticks mark code in the manual. */
@@ -28,15 +30,28 @@ const ifUnset = (name: string): NonNullable<KnownChange['only']> => ({
   test: ({ setting }) => setting(name) === undefined,
 })
 
+const IF_AUTHENTICATED: NonNullable<KnownChange['only']> = {
+  clusters: 'Authentication is enabled',
+  test: ({ authentication }) => authentication !== false,
+}
+
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     since: ['3.4.42', '3.5.28', '3.6.9'],
     shownIn: 'warnings',
     effect:
       'a cluster with authentication refuses the member list and lease renewals without a login, and compaction without the root role; this locks out Patroni before 4.1.1, so update such clients first',
-    only: { clusters: 'Authentication is enabled', test: ({ authentication }) => authentication !== false },
+    only: IF_AUTHENTICATED,
     source:
       'etcd CHANGELOG-3.4, -3.5 and -3.6 (CVE-2026-33413) and commit f936af2c0; Patroni release notes, 4.1.1',
+  },
+  {
+    since: ['3.5.28', '3.6.0'],
+    until: ['3.5.32', '3.6.12'],
+    shownIn: 'warnings',
+    effect: '`endpoint status` requires the root role; 3.5.32 and 3.6.12 allow it for every user again',
+    only: IF_AUTHENTICATED,
+    source: 'etcd issues 21466, 21663; CHANGELOG-3.5, 3.5.32; CHANGELOG-3.6, 3.6.12',
   },
   {
     since: ['3.5.0'],
@@ -116,8 +131,11 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
 ]
 
 /** Returns the release that brought a change to this version; undefined if the version lacks the change. */
-const introducedIn = ({ since }: KnownChange, version: string): string | undefined => {
-  const first = since.findLast((release) => compareMinors(release, version) <= 0)
+const introducedIn = ({ since, until }: KnownChange, version: string): string | undefined =>
+  until && reachedRelease(until, version) ? undefined : reachedRelease(since, version)
+
+const reachedRelease = (releases: readonly string[], version: string): string | undefined => {
+  const first = releases.findLast((release) => compareMinors(release, version) <= 0)
   return first !== undefined && (minorOf(first) !== minorOf(version) || !isDowngrade([first], version))
     ? first
     : undefined

@@ -6,7 +6,12 @@ import type { MissingReading, Reading } from '../../health/reading.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
-import type { MetricsGetter, MetricsReply, MetricsRequest } from '../metrics-client.js'
+import {
+  type MetricsGetter,
+  metricsGetter,
+  type MetricsReply,
+  type MetricsRequest,
+} from '../metrics-client.js'
 import { noReplyReason } from './self-report.js'
 
 export interface MetricsReading {
@@ -41,7 +46,7 @@ export const toMetricsReading = (reply: MetricsReply): Reading<MetricsReading> =
 /** Reads the forwarded metrics port. Without that port or forwarding, the host downloads the metrics. */
 export const readMetricsAsRoot = async (
   site: Site,
-  { clientUrl }: Member,
+  { clientUrl }: Pick<Member, 'clientUrl'>,
   get: MetricsGetter,
 ): Promise<Reading<MetricsReading>> => {
   const reply = await get(ALL_METRICS)
@@ -54,6 +59,12 @@ export const readMetricsAsRoot = async (
   // The TLS files of an adopted member are only known from its process.
   const isStopped = site.discovery !== undefined && site.discovery.process === undefined
   return isStopped ? noMetrics('the member is stopped') : readOnHost(site, clientUrl)
+}
+
+/** Returns the metrics from whichever port serves them; empty if none does. */
+export const readMetricsText = async (site: Site, clientUrl: string): Promise<string> => {
+  const reading = await readMetricsAsRoot(site, { clientUrl }, metricsGetter(site))
+  return reading.ok ? reading.value.text : ''
 }
 
 const readOnHost = async (site: Site, url: string): Promise<Reading<MetricsReading>> => {

@@ -52,8 +52,9 @@ export const limitRollout = (
   const { stopAfter } = desired
   if (stopAfter === undefined || later.length > 0)
     return { changes: wanted, rollout: undefined, findings: [], warnings: [] }
-  const pending = inRolloutOrder(desired, wanted.filter(needsChange))
-  const updated = wanted.filter((change) => !pending.includes(change))
+  const updated = wanted.filter((change) => !needsChange(change))
+  const spared = updated.length === 0 ? observed.sparedMember : undefined
+  const pending = inRolloutOrder(desired, wanted.filter(needsChange), spared)
   // Members that join later in the run count toward `stop-after`, so it can exceed the current members.
   const limit = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1)
   const heldBack = pending.slice(Math.max(0, limit - updated.length))
@@ -78,15 +79,17 @@ const needsChange = (change: MemberChange): boolean =>
   (change.restartCauses.size > 0 && !isStopped(change))
 
 /**
- * Orders the members that still need the change. Leadership is ignored, or an election would change the plan.
+ * Orders the members that still need the change.
  * 1. Members that already have the release, then those on the same minor version, then the others.
  * 2. Members that already have more of the settings, so that the change reaches no more than the limit.
  * 3. Members that are down.
- * 4. The order of `hosts`.
+ * 4. The order of `hosts`, but with `spared` last. Only the first stage spares the leader: a later one moves
+ *    the leadership to a member with the change, which tries it as the leader while a rollback is easy.
  */
 const inRolloutOrder = (
   { release, etcd }: TargetState,
   pending: readonly MemberChange[],
+  spared: string | undefined,
 ): readonly MemberChange[] => {
   const distance = ({ version }: MemberChange): number =>
     version === release.version ? 0 : minorOf(version) === minorOf(release.version) ? 1 : 2
@@ -99,7 +102,8 @@ const inRolloutOrder = (
       distance(a) - distance(b) ||
       Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
       missingFlags(a) - missingFlags(b) ||
-      Number(b.down) - Number(a.down),
+      Number(b.down) - Number(a.down) ||
+      Number(a.member.name === spared) - Number(b.member.name === spared),
   )
 }
 

@@ -76,6 +76,7 @@ export const predictObservedAfter = (observed: ReachableCluster, step: StepWork)
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
     ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
     ...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
+    ...(observed.sparedMember && { sparedMember: observed.sparedMember }),
     ...(observed.networks && { networks: observed.networks }),
     ...historiesAfter(observed, step),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),

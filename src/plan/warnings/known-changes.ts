@@ -50,7 +50,7 @@ const asVariable = ({ name, value = '', from }: Setting): readonly EtcdFlag[] =>
  * Returns whether authentication is on; undefined if unknown. It is off if the metrics were read, as
  * `connectedPeerIds` shows, and the users were skipped: a deploy skips them only if there never were any.
  */
-const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }: Observed): boolean | undefined =>
+export const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }: Observed): boolean | undefined =>
   users?.isOn ??
   upgrade?.authentication ??
   (usersUnread === undefined && hosts.some(({ connectedPeerIds }) => connectedPeerIds !== undefined)

@@ -14,6 +14,7 @@ import type { ApplyContext, StageContext } from '../../apply/context.js'
 import { sshDriver } from '../../apply/ssh-driver.js'
 import { rollingRestartTask } from '../../apply/tasks.js'
 import { sshTurnMarkers } from '../../apply/turn-markers.js'
+import { logDetail } from '../../ci/port.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -118,7 +119,7 @@ export const rolloutListener = (
       run.ci.warning(text)
       run.progress.skippedChecks = [...(run.progress.skippedChecks ?? []), text]
     },
-    decided: (what) => run.ci.notice(`${what} at ${formatTimeOfDay(new Date())}`),
+    decided: (what) => run.ci.info(`${what} at ${formatTimeOfDay(new Date())}`),
   }
   return {
     listener,
@@ -285,6 +286,7 @@ export const createStageContext = (
   startedAt,
   group,
   say: (line) => ci.info(line),
+  detail: (line) => logDetail(ci, line),
   debug: (line) => ci.debug(line),
   notice: (text) => ci.notice(text),
   warn: (message) => ci.warning(message),

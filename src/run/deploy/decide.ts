@@ -40,6 +40,7 @@ export interface Decision {
   readonly laterSteps: readonly RunStep[]
   /** The whole plan was printed, because it is the first one or differs from the one that was shown. */
   readonly wasPlanPrinted?: true
+  readonly sparedMember?: string | undefined
 }
 
 export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanWithTarget =>
@@ -62,7 +63,12 @@ export const decideNextStep = (
     publishPlan(run, observed, proposal)
     throw blockedFailure(plan, describeStateBeforeStep(previous?.plan))
   }
-  const decision = { plan, target, laterSteps: plan.steps?.slice(1) ?? [] }
+  const decision = {
+    plan,
+    target,
+    laterSteps: plan.steps?.slice(1) ?? [],
+    sparedMember: observed.sparedMember,
+  }
   const stagesToApply = stagesBeforeReplan(plan.stages)
   const startsWithCleanup = stagesToApply.length < plan.stages.length
   if (runDesired.mode === 'do' && startsWithCleanup) {
@@ -86,7 +92,7 @@ export const decideNextStep = (
   if (comparison.kind === 'as-shown') {
     const limited = limitDeletionsToShown(plan, comparison.match)
     printNextStep(run, firstStep(limited, target))
-    return { plan: limited, target, laterSteps: comparison.remaining }
+    return { ...decision, plan: limited, laterSteps: comparison.remaining }
   }
   const claimedToBeComplete = previous.plan.openEnd === undefined
   if (claimedToBeComplete)

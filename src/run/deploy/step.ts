@@ -7,44 +7,41 @@ import { describeStateBeforeStep } from '../../plan/blocked.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages, type Plan } from '../../plan/plan.js'
 import { membersIn, stagesBeforeReplan } from '../../plan/stage.js'
-import type { PlanWithTarget } from '../../plan/step.js'
 import { snapshotsForPlan } from '../backup/snapshots.js'
 import { issueClientCertificates } from '../certificates/client-files.js'
 import { loadExecutors } from '../load-executors.js'
 import { sitesForStep } from '../locate/sites.js'
 import type { Observation } from '../observation.js'
 import { type Run, withDesired } from '../run.js'
+import { withAuthenticationStatus } from './authentication-status.js'
 import { logConnectedClients, clientLockoutCaveat } from './connected-clients.js'
 import { type Decision, decideNextStep, planFrom } from './decide.js'
 import { finalChecks } from './final-checks.js'
+import { type ObservedPlan, withApprovedMembers, withSparedMember } from './first-stage.js'
 import { prefetchReleases, createLoopGuard, requireCaInputs } from './requirements.js'
 import { showUpgradeEvidence, withMemberHistories } from './upgrade-evidence.js'
 import { requireRequestedTls } from './verify-tls.js'
 
-/** A plan that is not approved yet, and the facts that it was made from. */
-interface ObservedPlan {
-  readonly observed: Observed
-  readonly planned: PlanWithTarget
-}
-
 /**
- * Plans the rest of the run. A draft shows whether the plan also needs the members' crash histories or the
- * list of snapshots. If so, this reads them and plans again. Throws Failure.
+ * Plans the rest of the run. A draft shows whether the plan also needs the members' crash histories, the
+ * state of authentication or the list of snapshots. If so, this reads them and plans again. Throws Failure.
  */
 export const planStep = async (observation: Observation, previous?: Decision): Promise<ObservedPlan> => {
   const { run, sites } = observation
   const { operation, mode } = run.inputs.desired
   requireCaInputs(run, observation.observed)
-  const draft = planFrom(run, observation.observed)
-  const observed =
-    operation === 'deploy'
-      ? await withMemberHistories(observation.observed, sites, previous?.plan, draft.plan)
-      : observation.observed
+  const seen = withSparedMember(run, observation.observed, previous)
+  const draft = planFrom(run, seen)
+  const withHistories =
+    operation === 'deploy' ? await withMemberHistories(seen, sites, previous?.plan, draft.plan) : seen
+  const observed = await withAuthenticationStatus(run, sites, withHistories, draft.plan)
   if (mode === 'plan') await showUpgradeEvidence(run, sites, observed, draft.plan)
-  const planned = observed === observation.observed ? draft : planFrom(run, observed)
-  if (!dependsOnSnapshots(planned.plan, observed)) return { observed, planned }
-  const withSnapshots = { ...observed, snapshots: await snapshotsForPlan(run, sites) }
-  return { observed: withSnapshots, planned: planFrom(run, withSnapshots) }
+  let proposal = { observed, planned: observed === seen ? draft : planFrom(run, observed) }
+  if (dependsOnSnapshots(proposal.planned.plan, observed)) {
+    const withSnapshots = { ...observed, snapshots: await snapshotsForPlan(run, sites) }
+    proposal = { observed: withSnapshots, planned: planFrom(run, withSnapshots) }
+  }
+  return previous ? proposal : withApprovedMembers(run, proposal)
 }
 
 /** A new snapshot may displace old ones. Before a bootstrap, snapshots show that the hosts had a cluster. */

@@ -4,6 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { overridePaths } from '../../cluster/paths.js'
+import { metricValue } from '../../etcd/api/metrics.js'
 import { type SettingsCheck, compareWithSettings } from '../../etcd/settings/in-force.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { Failure, kindsOf } from '../../failure.js'
@@ -11,14 +12,12 @@ import type { EndpointHealth } from '../../health/verdict.js'
 import { readRunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { type Message, ofMember, renderMessage } from '../../message.js'
-import { readQuota } from '../../observe/metrics-client.js'
+import { readMetricsText } from '../../observe/health/metrics.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { settingWarnings } from '../../plan/warnings/weak-settings.js'
 import { mergeMessages } from '../../report/plan-steps.js'
 import type { Run } from '../run.js'
-
-const METRICS_MS = 3000
 
 export interface MemberSettingsCheck extends SettingsCheck {
   readonly member: string
@@ -66,8 +65,10 @@ export const checkSettingsInEffect = (
       const { member } = site
       const [running, quotaBytes] = await Promise.all([
         readRunningFacts(site).catch(() => undefined),
-        // Before 3.6, only the metrics have it.
-        endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(site, METRICS_MS),
+        readQuota(
+          site,
+          endpoints.find(({ name }) => name === member),
+        ),
       ])
       const adopted = adoptedFilesAfterStep(desired, step, member)
       // Without etcd's environment, a setting that a variable makes would seem to be ignored.
@@ -78,6 +79,14 @@ export const checkSettingsInEffect = (
       return { member, warnings, ...compareWithSettings({ settings, sockets: running?.sockets, quotaBytes }) }
     }),
   )
+
+/** Before 3.6, only the metrics have the quota. A negative value there disables it. */
+const readQuota = async (site: Site, health: EndpointHealth | undefined): Promise<number | undefined> => {
+  if (health === undefined || health.dbSizeQuota) return health?.dbSizeQuota
+  const quota =
+    metricValue(await readMetricsText(site, health.endpoint), 'etcd_server_quota_backend_bytes') ?? 0
+  return quota > 0 ? quota : undefined
+}
 
 /**
  * Throws Failure if a member's setting is not in effect. Logs the warnings, and adds to the verdict what

@@ -133,7 +133,7 @@ export const buildNotification = (
       { redact: escapeInvisible, redactName: escapeInvisible },
     )
     const markdown = hint + renderOutputs(printable)['plan-markdown']
-    return { kind: 'comment', ...about, digest, markdown }
+    return { kind: 'comment', ...about, digest, equivalentDigests: outcome.equivalentDigests, markdown }
   }
   if (failure === undefined) {
     if (isCheck(outcome))

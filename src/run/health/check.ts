@@ -9,7 +9,7 @@ import { releaseWarning } from '../../etcd/releases/release-warning.js'
 import { isBlockedByAuthentication, healthAdvice, alarmWarnings } from '../../health/advice.js'
 import { toAttempt, withAttempts } from '../../health/attempts.js'
 import { withSkippedChecks, evaluateHealth } from '../../health/evaluate.js'
-import { findingMessage, type HealthFinding } from '../../health/finding.js'
+import { mergedMessages, type HealthFinding } from '../../health/finding.js'
 import type {
   DetailReadings,
   HealthReadings,
@@ -242,7 +242,7 @@ export const requireHealthy = (run: Run, collector: HealthCollector): Promise<vo
 
 export const verdictWarnings = (verdict: HealthVerdict): readonly string[] => [
   ...alarmWarnings(verdict, healthAdvice(verdict, { queriedFrom: 'hosts' })),
-  ...verdict.findings.filter(({ severity }) => severity === 'warning').map(findingMessage),
+  ...mergedMessages(verdict.findings.filter(({ severity }) => severity === 'warning')),
 ]
 
 /** Returns notes on outdated etcd versions that members run. A deploy warns of its own release instead. */

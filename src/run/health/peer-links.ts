@@ -4,12 +4,12 @@ import {
   describeDeadLink,
   DEAD_LINK_ADVICE,
 } from '../../cluster/status/peer-links.js'
-import { metricsPorts } from '../../etcd/flags/flags.js'
 import { Failure } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
+import { readMetricsText } from '../../observe/health/metrics.js'
 import { withRaftStreamPeers, areAllLinked } from '../../observe/links.js'
-import { readMemberMetrics } from '../../observe/metrics-client.js'
+import { parseActivePeers, readMemberMetrics } from '../../observe/metrics-client.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
 import type { Run } from '../run.js'
@@ -18,15 +18,20 @@ const METRICS_MS = 3000
 
 const POLL_INTERVAL_MS = 250
 
+/** An adopted member may serve its metrics only at its client port. */
+const readPeers = async (site: Site, clientUrl: string): Promise<PeerReport['peers']> =>
+  (await readMemberMetrics(site, METRICS_MS)).peers ??
+  parseActivePeers(await readMetricsText(site, clientUrl))
+
 /** Reads each member's active peer connections from its metrics. Never rejects. */
 export const readPeerLinks = (
   endpoints: readonly EndpointHealth[],
   sites: readonly Site[],
 ): Promise<readonly PeerReport[]> =>
   Promise.all(
-    endpoints.map(async ({ name, memberId }) => {
+    endpoints.map(async ({ name, memberId, endpoint }) => {
       const site = sites.find(({ member }) => member === name)
-      return { name, memberId, peers: site && (await readMemberMetrics(site, METRICS_MS)).peers }
+      return { name, memberId, peers: site && (await readPeers(site, endpoint)) }
     }),
   )
 
@@ -55,7 +60,7 @@ export const requirePeerLinks = async (
   const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)
   if (withoutMetrics.length > 0) {
     run.ci.info(
-      `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${metricsPorts(run.inputs.desired.etcd)[0]}`,
+      `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no port serves their metrics`,
     )
   }
   const dead = deadLinks(replies)
