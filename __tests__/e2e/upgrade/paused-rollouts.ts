@@ -22,6 +22,7 @@ import { readVersions } from '../support/cluster-version.js'
 import { outsideClient } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { resetHosts } from '../support/lab.js'
+import { leadFromLast } from '../support/leader.js'
 import { type ClientTls, memberGateway } from '../support/member-gateway.js'
 import { passed, shownLog, succeeded } from '../support/shape.js'
 
@@ -112,7 +113,13 @@ export const pauseOnHosts = async (lab: Lab, end: State, options: StartOptions) 
   let clusterId = ''
   let snapshot = ''
 
-  const runOnHosts = (inputs: RunInputs): Promise<RunResult> => {
+  const runOnHosts = async (inputs: RunInputs): Promise<RunResult> => {
+    // The model's stages follow the order of the hosts.
+    if (inputs['stop-after'])
+      await leadFromLast(
+        cluster.hosts.map(({ number }) => addressOf(number)),
+        client,
+      )
     const { 'force-new-cluster': survivor, operation } = inputs
     const onHosts = {
       ...(survivor && { 'force-new-cluster': `etcd-${addressOf(numberOf(survivor))}`, confirm: clusterId }),
