@@ -12925,8 +12925,8 @@ const planRestore = (situation, verified, now) => {
 			closed: allNames,
 			opening: allNames,
 		}),
-		summary: `restore ${snapshot.name} to ${(0,cluster_desired/* describeCluster */.K$)(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
-		...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+		summary: `restore ${snapshot.name} to ${(0,cluster_desired/* describeCluster */.K$)(desired)}${clusterId ? `, in place of cluster ${clusterId}` : ''}`,
+		...(clusterId && { clusterId, needsConfirm: clusterId }),
 		...(completesUpgrade && { completesUpgrade }),
 		...(effects.length > 0 && { clientEffects: effects }),
 		notes: [...lossNotes(situation, verified, now), ...inputNotes(situation, hosts)],
@@ -12974,8 +12974,8 @@ const lossNotes = (situation, { snapshot, contents: { revision, keys }, loss }, 
 	const lost = (0,restore_record/* lostRevisions */.LY)({
 		snapshot,
 		revision,
-		oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
-		oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot),
+		oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation) ?? '',
+		oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot) ?? '',
 	});
 	const age = snapshot.time && `, and was taken ${(0,src_text/* count */.U9)(minutes, 'minute')} ago`;
 	return [
@@ -12990,7 +12990,7 @@ const inputNotes = (situation, hosts) => {
 	return [
 		...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories, ports and etcd-args unless inputs set others`),
 		...(0,plan_findings/* when */.z)((0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
-		...(0,plan_findings/* when */.z)(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
+		...(0,plan_findings/* when */.z)(id !== undefined && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
 		...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text) &&
 			hosts.every(({ releaseChange }) => !releaseChange?.files.length), 'existing members keep their settings: only a deploy changes those'),
 		...(0,plan_findings/* when */.z)(hosts.some(({ hasOtherCa }) => hasOtherCa), 'the members keep their CA, which is not ca-cert: only a deploy changes it'),
@@ -13015,7 +13015,7 @@ const restoreWarnings = (situation, verified) => {
 		// A member of a later minor version writes the format of its cluster until the upgrade is complete.
 		(0,cluster_version/* minorOf */.Hs)(snapshot.release) === (0,cluster_version/* minorOf */.Hs)(release.version) &&
 			(0,cluster_version/* isDowngrade */.qk)([snapshot.release], release.version), `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`),
-		...(0,plan_findings/* when */.z)(!isClone && (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0 && (0,old_cluster/* oldRevision */.hz)(situation) === '', 'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one'),
+		...(0,plan_findings/* when */.z)(!isClone && (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0 && (0,old_cluster/* oldRevision */.hz)(situation) === undefined, 'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one'),
 		...onDeletedFiles.map(({ member }) => `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`),
 	];
 };
@@ -13024,7 +13024,7 @@ const newRestoreRecord = (situation, { snapshot, contents }, token) => {
 	return {
 		token,
 		clusterId: (0,storage_data/* computeClusterId */.rt)(members.map(({ peerUrl }) => (0,storage_data/* bootstrapMemberId */.up)([peerUrl], token))),
-		oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
+		oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation) ?? '',
 		confirm: situation.restoreRequest.confirm,
 		expectClusterId: situation.desired.health.expectClusterId,
 		from: situation.restoreFromKey,
@@ -13034,7 +13034,7 @@ const newRestoreRecord = (situation, { snapshot, contents }, token) => {
 		members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
 		...(situation.restoreRequest.leases === 'revoke' && { revokesLeases: true }),
 		revision: contents.revision,
-		oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot),
+		oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot) ?? '',
 	};
 };
 const stateBeforeRestore = (situation, name, { token, now }) => {
@@ -13198,7 +13198,7 @@ var pki_authority = __webpack_require__(3133);
 
 
 const predictedBump = (situation, snapshot) => {
-	const old = (0,old_cluster/* oldRevision */.hz)(situation, snapshot);
+	const old = (0,old_cluster/* oldRevision */.hz)(situation, snapshot) ?? '0';
 	return (0,restore_record/* revisionBump */.wv)({ revision: snapshot.revision || old, oldRevision: old });
 };
 const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, copy) => {
@@ -13481,7 +13481,7 @@ const factsForSnapshotChoice = (situation) => {
 	const unitPeerUrls = hosts.flatMap((host) => ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap((flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.urls(flag) ?? []));
 	return {
 		locatedRun: (0,run_run/* withDesired */.Be)(situation.run, situation.desired),
-		clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
+		clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation) ?? '',
 		machines: hosts.map(({ machine }) => machine),
 		destroyedId: (0,data_history/* firstDestroyedMember */.O)(hosts)?.clusterId,
 		restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls },
@@ -13567,4 +13567,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -544,11 +544,17 @@ const parseOldDataDirectory = (text) => {
 /* harmony export */   XI: function() { return /* binding */ FINISH_RESTORE; },
 /* harmony export */   XM: function() { return /* binding */ highestKnownRevision; },
 /* harmony export */   bl: function() { return /* binding */ RESTORE_PAGE; },
+/* harmony export */   op: function() { return /* binding */ originOfRestore; },
 /* harmony export */   sH: function() { return /* binding */ revisionAfterRestore; },
 /* harmony export */   sz: function() { return /* binding */ isRestoreUnfinished; },
 /* harmony export */   wv: function() { return /* binding */ revisionBump; }
 /* harmony export */ });
 const RESTORE_PHASES = ['begun', 'committed', 'open', 'done'];
+const originOfRestore = ({ oldClusterId, confirm }) => ({
+	replacedId: oldClusterId || undefined,
+	// If the record lacks `confirm`, the restore had it exactly if it replaced a cluster.
+	wasConfirmed: (confirm ?? oldClusterId) !== '',
+});
 const isRestoreUnfinished = (record) => record?.phase === 'begun' || record?.phase === 'committed';
 const RESTORE_PAGE = 'docs/restore.md#an-interrupted-restore';
 const FINISH_RESTORE = `run the restore operation again with the same inputs; see ${RESTORE_PAGE}`;
@@ -45502,4 +45508,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -13198,19 +13198,29 @@ const committedRestore = (situation) => {
 	const records = restoreRecordsIn(situation);
 	return records.find(({ phase, token }) => phase !== 'begun' && records.some((other) => other.token === token && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestoreUnfinished */ .sz)(other)));
 };
-const asksForSameRestore = ({ restoreFromKey, restoreRequest: { confirm } }, record) => record.from === restoreFromKey &&
-	(confirm === '' ||
-		(record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId));
+const requestedIds = ({ restoreRequest, desired }) => ({
+	confirmedId: restoreRequest.confirm || undefined,
+	expectedId: desired.health.expectClusterId || undefined,
+});
+const asksForSameRestore = (situation, record) => {
+	if (record.from !== situation.restoreFromKey)
+		return false;
+	const { confirmedId } = requestedIds(situation);
+	const { replacedId } = (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .originOfRestore */ .op)(record);
+	if (confirmedId === undefined)
+		return true;
+	// Any ID confirms data whose ID was unreadable. Only the restored cluster's ID makes a new request.
+	return replacedId === undefined ? confirmedId !== record.clusterId : confirmedId === replacedId;
+};
 const REPEAT_WITHIN_MS = 24 * 3_600_000;
 const isRepeatOf = (situation, record) => {
 	const { restoreRequest, hostFacts } = situation;
-	// If the record lacks `confirm`, the restore had it exactly if it replaced a cluster.
-	const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
 	const participants = hostFacts.filter((facts) => facts.record?.token === record.token);
 	const hasLaterBackup = participants.some((facts) => facts.record?.phase === 'done' && facts.sinceRestore?.hasBackup);
 	const isRecent = participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS);
 	const selectsNewerSnapshot = restoreRequest.from.kind === 'latest' && hasLaterBackup;
-	const isNewRequest = restoreRequest.confirm === '' && (hadConfirm || selectsNewerSnapshot);
+	const isUnconfirmed = requestedIds(situation).confirmedId === undefined;
+	const isNewRequest = isUnconfirmed && ((0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .originOfRestore */ .op)(record).wasConfirmed || selectsNewerSnapshot);
 	return asksForSameRestore(situation, record) && isRecent && !isNewRequest;
 };
 const repeatedRestore = (situation) => uncommittedRestore(situation)
@@ -13218,26 +13228,27 @@ const repeatedRestore = (situation) => uncommittedRestore(situation)
 	: restoreRecordsIn(situation).find((record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record));
 const hostsWithMember = (situation) => situation.observed.hosts.flatMap(({ member, hasMemberData, dataIdentity, process }) => {
 	const record = restoreRecordOn(situation, member);
-	const oldDataClusterId = record?.phase === 'begun' ? record.oldClusterId : '';
-	return hasMemberData || process || oldDataClusterId
-		? [{ member, id: dataIdentity?.clusterId ?? oldDataClusterId }]
+	const setAsideId = record?.phase === 'begun' ? (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .originOfRestore */ .op)(record).replacedId : undefined;
+	return hasMemberData || process || setAsideId
+		? [{ member, id: dataIdentity?.clusterId ?? setAsideId }]
 		: [];
 });
-const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? '';
+const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== undefined)?.id;
 const oldRevision = (situation, snapshot) => {
 	const { cluster, offlineData = [], hosts } = situation.observed;
 	const includesDestroyed = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
-	return (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
+	const highest = (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
 		...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
 		// An earlier restore has raised the revision, even if its data is lost by now.
 		...restoreRecordsIn(situation).map((record) => record.phase === 'begun' ? record.oldRevision : (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .revisionAfterRestore */ .sH)(record)),
 		...(includesDestroyed ? situation.hostFacts.map(({ destroyedRevision }) => destroyedRevision) : []),
 	]);
+	return highest || undefined;
 };
 const identityFindings = (situation) => {
-	const { desired, restoreRequest } = situation;
+	const { confirmedId, expectedId } = requestedIds(situation);
 	const [id, memberHosts] = [oldClusterId(situation), hostsWithMember(situation)];
-	const inOtherCluster = memberHosts.filter((host) => host.id !== '' && host.id !== id);
+	const inOtherCluster = memberHosts.filter((host) => host.id !== undefined && host.id !== id);
 	if (inOtherCluster.length > 0) {
 		return inOtherCluster.map((host) => ({
 			kind: 'several-clusters',
@@ -13247,22 +13258,19 @@ const identityFindings = (situation) => {
 		}));
 	}
 	// A plan needs no confirmation, because it is how people learn the ID.
-	if (memberHosts.length > 0 && restoreRequest.confirm === '' && desired.mode === 'do') {
+	if (memberHosts.length > 0 && confirmedId === undefined && situation.desired.mode === 'do') {
 		return [
 			{
 				kind: 'confirm-missing',
 				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)('confirm'),
 				problem: `is not set, but the hosts hold data of ${id ? `cluster ${id}` : 'a cluster whose ID is unreadable'}`,
-				next: `to replace that data, set confirm to ${id || 'the ID that the cluster had, or to 1 if it is unknown'}; for a clone, use hosts without data`,
+				next: `to replace that data, set confirm to ${id ?? 'the ID that the cluster had, or to 1 if it is unknown'}; for a clone, use hosts without data`,
 			},
 		];
 	}
-	return Object.entries({
-		confirm: restoreRequest.confirm,
-		'expect-cluster-id': desired.health.expectClusterId,
-	})
-		.filter(([, given]) => given !== '' && id !== '' && given !== id)
-		.map(([input, given]) => ({
+	if (id === undefined)
+		return [];
+	return Object.entries({ confirm: confirmedId, 'expect-cluster-id': expectedId }).flatMap(([input, given = id]) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(given !== id, {
 		kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)(input),
 		...((0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .isRestoredFrom */ .$)(situation.observed.hosts, id, given)
@@ -13276,14 +13284,17 @@ const identityFindings = (situation) => {
 			}),
 	}));
 };
-const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId, snapshot, expectClusterId }) => {
-	const expected = desired.health.expectClusterId;
-	// On blank hosts the input only selected the snapshot, and the record may lack it.
-	const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(!['', clusterId, ...oldIds].includes(expected), {
+const continuedIdentityFindings = (situation, record) => {
+	const { expectedId } = requestedIds(situation);
+	if (expectedId === undefined)
+		return [];
+	const { replacedId } = (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .originOfRestore */ .op)(record);
+	// On blank hosts the input only selected the snapshot. A record that lacks it accepts any value.
+	const oldIds = replacedId ? [replacedId] : [record.snapshot.clusterId, record.expectClusterId ?? expectedId];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(![record.clusterId, ...oldIds].includes(expectedId), {
 		kind: 'unexpected-cluster',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)('expect-cluster-id'),
-		problem: `is set to cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
+		problem: `is set to cluster ${expectedId}, but the restore on these hosts creates cluster ${record.clusterId}${replacedId ? ` in place of ${replacedId}` : ''}`,
 		next: 'check hosts and expect-cluster-id',
 	});
 };
@@ -16579,4 +16590,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');

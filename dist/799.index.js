@@ -1202,4 +1202,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0e1bdaf3861384de3df32dd6e95f5a0db9e418d874c53705e1e6d6bacd6a84ea') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');

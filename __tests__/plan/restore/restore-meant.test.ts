@@ -175,7 +175,7 @@ describe('a destroyed cluster', () => {
     expect(oldRevision(situation({ all, site }))).toBe('1000000004')
     expect([oldRevision(anew, snapshot), oldRevision(anew, { clusterId: 'beef' })]).toEqual([
       '1000000004',
-      '',
+      undefined,
     ])
   })
 

@@ -48,6 +48,14 @@ export interface RestoreRecord {
   readonly wasRunning: boolean
 }
 
+/** Decodes what a record says about the cluster that it replaces. Records store absent values as `''`. */
+export const originOfRestore = ({ oldClusterId, confirm }: RestoreRecord) => ({
+  /** Undefined if the hosts were blank, or the ID was unreadable. */
+  replacedId: oldClusterId || undefined,
+  // If the record lacks `confirm`, the restore had it exactly if it replaced a cluster.
+  wasConfirmed: (confirm ?? oldClusterId) !== '',
+})
+
 /** The facts of a host that only a restore needs. */
 export interface RestoreHostFacts {
   readonly member: string

@@ -11,6 +11,7 @@ import {
   type RestoreRecord,
   type RestoreHostFacts,
   revisionAfterRestore,
+  originOfRestore,
 } from '../../cluster/data/restore-record.js'
 import type { ChosenSnapshot, RestoreRequest } from '../../cluster/data/snapshots.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
@@ -54,17 +55,24 @@ export const committedRestore = (situation: RestoreSituation): RestoreRecord | u
   )
 }
 
+/** The inputs that name the cluster which a restore replaces. Each is undefined if it is not set. */
+const requestedIds = ({ restoreRequest, desired }: RestoreSituation) => ({
+  confirmedId: restoreRequest.confirm || undefined,
+  expectedId: desired.health.expectClusterId || undefined,
+})
+
 /**
  * Checks whether `restore-from` and `confirm` ask for the recorded restore again, and not for a new restore
  * that replaces its cluster.
  */
-export const asksForSameRestore = (
-  { restoreFromKey, restoreRequest: { confirm } }: RestoreSituation,
-  record: RestoreRecord,
-): boolean =>
-  record.from === restoreFromKey &&
-  (confirm === '' ||
-    (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
+export const asksForSameRestore = (situation: RestoreSituation, record: RestoreRecord): boolean => {
+  if (record.from !== situation.restoreFromKey) return false
+  const { confirmedId } = requestedIds(situation)
+  const { replacedId } = originOfRestore(record)
+  if (confirmedId === undefined) return true
+  // Any ID confirms data whose ID was unreadable. Only the restored cluster's ID makes a new request.
+  return replacedId === undefined ? confirmedId !== record.clusterId : confirmedId === replacedId
+}
 
 /** A job is re-run soon, if at all. After this time, the same inputs request a new restore. */
 const REPEAT_WITHIN_MS = 24 * 3_600_000
@@ -75,15 +83,14 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
   const { restoreRequest, hostFacts } = situation
-  // If the record lacks `confirm`, the restore had it exactly if it replaced a cluster.
-  const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
   const participants = hostFacts.filter((facts) => facts.record?.token === record.token)
   const hasLaterBackup = participants.some(
     (facts) => facts.record?.phase === 'done' && facts.sinceRestore?.hasBackup,
   )
   const isRecent = participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS)
   const selectsNewerSnapshot = restoreRequest.from.kind === 'latest' && hasLaterBackup
-  const isNewRequest = restoreRequest.confirm === '' && (hadConfirm || selectsNewerSnapshot)
+  const isUnconfirmed = requestedIds(situation).confirmedId === undefined
+  const isNewRequest = isUnconfirmed && (originOfRestore(record).wasConfirmed || selectsNewerSnapshot)
   return asksForSameRestore(situation, record) && isRecent && !isNewRequest
 }
 
@@ -97,35 +104,33 @@ export const repeatedRestore = (situation: RestoreSituation): RestoreRecord | un
 
 /**
  * Returns the hosts that have a member's data or process, or whose data an interrupted restore moved aside.
- * Each comes with the ID of its cluster, which is empty if unreadable.
+ * Each comes with the ID of its cluster, which is undefined if unreadable.
  */
-export const hostsWithMember = (
-  situation: RestoreSituation,
-): readonly { readonly member: string; readonly id: string }[] =>
+export const hostsWithMember = (situation: RestoreSituation) =>
   situation.observed.hosts.flatMap(({ member, hasMemberData, dataIdentity, process }) => {
     const record = restoreRecordOn(situation, member)
-    const oldDataClusterId = record?.phase === 'begun' ? record.oldClusterId : ''
-    return hasMemberData || process || oldDataClusterId
-      ? [{ member, id: dataIdentity?.clusterId ?? oldDataClusterId }]
+    const setAsideId = record?.phase === 'begun' ? originOfRestore(record).replacedId : undefined
+    return hasMemberData || process || setAsideId
+      ? [{ member, id: dataIdentity?.clusterId ?? setAsideId }]
       : []
   })
 
-/** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
-export const oldClusterId = (situation: RestoreSituation): string =>
-  situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? ''
+/** Returns the ID of the cluster on the hosts; undefined if there is none, or its ID is unreadable. */
+export const oldClusterId = (situation: RestoreSituation): string | undefined =>
+  situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== undefined)?.id
 
 /**
- * Returns the highest revision that these hosts are known to have served; empty if none is known. A destroyed
+ * Returns the highest revision that these hosts are known to have served, if any. A destroyed
  * cluster's revision counts only if the hosts have no member now, or `snapshot` is of that cluster.
  */
 export const oldRevision = (
   situation: RestoreSituation,
   snapshot?: Pick<ChosenSnapshot, 'clusterId'>,
-): string => {
+): string | undefined => {
   const { cluster, offlineData = [], hosts } = situation.observed
   const includesDestroyed =
     hostsWithMember(situation).length === 0 || firstDestroyedMember(hosts)?.clusterId === snapshot?.clusterId
-  return highestKnownRevision([
+  const highest = highestKnownRevision([
     ...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
     // An earlier restore has raised the revision, even if its data is lost by now.
     ...restoreRecordsIn(situation).map((record) =>
@@ -133,12 +138,13 @@ export const oldRevision = (
     ),
     ...(includesDestroyed ? situation.hostFacts.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
+  return highest || undefined
 }
 
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
-  const { desired, restoreRequest } = situation
+  const { confirmedId, expectedId } = requestedIds(situation)
   const [id, memberHosts] = [oldClusterId(situation), hostsWithMember(situation)]
-  const inOtherCluster = memberHosts.filter((host) => host.id !== '' && host.id !== id)
+  const inOtherCluster = memberHosts.filter((host) => host.id !== undefined && host.id !== id)
   if (inOtherCluster.length > 0) {
     return inOtherCluster.map((host) => ({
       kind: 'several-clusters',
@@ -148,48 +154,49 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
     }))
   }
   // A plan needs no confirmation, because it is how people learn the ID.
-  if (memberHosts.length > 0 && restoreRequest.confirm === '' && desired.mode === 'do') {
+  if (memberHosts.length > 0 && confirmedId === undefined && situation.desired.mode === 'do') {
     return [
       {
         kind: 'confirm-missing',
         about: aboutInput('confirm'),
         problem: `is not set, but the hosts hold data of ${id ? `cluster ${id}` : 'a cluster whose ID is unreadable'}`,
-        next: `to replace that data, set confirm to ${id || 'the ID that the cluster had, or to 1 if it is unknown'}; for a clone, use hosts without data`,
+        next: `to replace that data, set confirm to ${id ?? 'the ID that the cluster had, or to 1 if it is unknown'}; for a clone, use hosts without data`,
       },
     ]
   }
-  return Object.entries({
-    confirm: restoreRequest.confirm,
-    'expect-cluster-id': desired.health.expectClusterId,
-  })
-    .filter(([, given]) => given !== '' && id !== '' && given !== id)
-    .map(([input, given]) => ({
-      kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
-      about: aboutInput(input),
-      ...(isRestoredFrom(situation.observed.hosts, id, given)
-        ? {
-            problem: `is set to cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
-            next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
-          }
-        : {
-            problem: `is set to cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
-            next: `check hosts and ${input}`,
-          }),
-    }))
+  if (id === undefined) return []
+  return Object.entries({ confirm: confirmedId, 'expect-cluster-id': expectedId }).flatMap(
+    ([input, given = id]) =>
+      when(given !== id, {
+        kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
+        about: aboutInput(input),
+        ...(isRestoredFrom(situation.observed.hosts, id, given)
+          ? {
+              problem: `is set to cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
+              next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
+            }
+          : {
+              problem: `is set to cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
+              next: `check hosts and ${input}`,
+            }),
+      }),
+  )
 }
 
 /** Reports an `expect-cluster-id` that is neither the old nor the new ID of a restore that is continued. */
 export const continuedIdentityFindings = (
-  { desired }: RestoreSituation,
-  { clusterId, oldClusterId: oldId, snapshot, expectClusterId }: RestoreRecord,
+  situation: RestoreSituation,
+  record: RestoreRecord,
 ): readonly Finding[] => {
-  const expected = desired.health.expectClusterId
-  // On blank hosts the input only selected the snapshot, and the record may lack it.
-  const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId]
-  return when(!['', clusterId, ...oldIds].includes(expected), {
+  const { expectedId } = requestedIds(situation)
+  if (expectedId === undefined) return []
+  const { replacedId } = originOfRestore(record)
+  // On blank hosts the input only selected the snapshot. A record that lacks it accepts any value.
+  const oldIds = replacedId ? [replacedId] : [record.snapshot.clusterId, record.expectClusterId ?? expectedId]
+  return when(![record.clusterId, ...oldIds].includes(expectedId), {
     kind: 'unexpected-cluster',
     about: aboutInput('expect-cluster-id'),
-    problem: `is set to cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
+    problem: `is set to cluster ${expectedId}, but the restore on these hosts creates cluster ${record.clusterId}${replacedId ? ` in place of ${replacedId}` : ''}`,
     next: 'check hosts and expect-cluster-id',
   })
 }

@@ -154,8 +154,8 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
       closed: allNames,
       opening: allNames,
     }),
-    summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
-    ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+    summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId ? `, in place of cluster ${clusterId}` : ''}`,
+    ...(clusterId && { clusterId, needsConfirm: clusterId }),
     ...(completesUpgrade && { completesUpgrade }),
     ...(effects.length > 0 && { clientEffects: effects }),
     notes: [...lossNotes(situation, verified, now), ...inputNotes(situation, hosts)],
@@ -241,8 +241,8 @@ const lossNotes = (
   const lost = lostRevisions({
     snapshot,
     revision,
-    oldClusterId: oldClusterId(situation),
-    oldRevision: oldRevision(situation, snapshot),
+    oldClusterId: oldClusterId(situation) ?? '',
+    oldRevision: oldRevision(situation, snapshot) ?? '',
   })
   const age = snapshot.time && `, and was taken ${count(minutes, 'minute')} ago`
   return [
@@ -267,7 +267,7 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
       uncommittedRestore(situation) !== undefined,
       'an earlier restore was interrupted before it was committed: this one takes its place',
     ),
-    ...when(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
+    ...when(id !== undefined && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
     ...when(
       hosts.some(({ unit, host }) => unit === host.service.unit?.text) &&
         hosts.every(({ releaseChange }) => !releaseChange?.files.length),
@@ -319,7 +319,7 @@ const restoreWarnings = (situation: RestoreSituation, verified: VerifiedSnapshot
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
     ),
     ...when(
-      !isClone && hostsWithMember(situation).length === 0 && oldRevision(situation) === '',
+      !isClone && hostsWithMember(situation).length === 0 && oldRevision(situation) === undefined,
       'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
     ...onDeletedFiles.map(
@@ -342,7 +342,7 @@ export const newRestoreRecord = (
   return {
     token,
     clusterId: computeClusterId(members.map(({ peerUrl }) => bootstrapMemberId([peerUrl], token))),
-    oldClusterId: oldClusterId(situation),
+    oldClusterId: oldClusterId(situation) ?? '',
     confirm: situation.restoreRequest.confirm,
     expectClusterId: situation.desired.health.expectClusterId,
     from: situation.restoreFromKey,
@@ -352,7 +352,7 @@ export const newRestoreRecord = (
     members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
     ...(situation.restoreRequest.leases === 'revoke' && { revokesLeases: true }),
     revision: contents.revision,
-    oldRevision: oldRevision(situation, snapshot),
+    oldRevision: oldRevision(situation, snapshot) ?? '',
   }
 }
 

@@ -250,7 +250,7 @@ const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext =>
   )
   return {
     locatedRun: withDesired(situation.run, situation.desired),
-    clusterId: oldClusterId(situation),
+    clusterId: oldClusterId(situation) ?? '',
     machines: hosts.map(({ machine }) => machine),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,
     restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls },

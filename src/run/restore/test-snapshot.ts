@@ -43,7 +43,7 @@ interface SnapshotCopy {
  * this predicts the amount for the new data from the snapshot's name, and one test usually serves both.
  */
 const predictedBump = (situation: RestoreObservation, snapshot: ChosenSnapshot): string => {
-  const old = oldRevision(situation, snapshot)
+  const old = oldRevision(situation, snapshot) ?? '0'
   return revisionBump({ revision: snapshot.revision || old, oldRevision: old })
 }
 
