@@ -291,8 +291,8 @@ var table = __webpack_require__(85541);
 var tilde = __webpack_require__(39039);
 // EXTERNAL MODULE: ./src/ssh/private-key.ts
 var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/inputs/restore.ts + 1 modules
-var restore = __webpack_require__(49319);
+// EXTERNAL MODULE: ./src/inputs/restore.ts
+var restore = __webpack_require__(3467);
 ;// CONCATENATED MODULE: ./src/init/backup-key.ts
 
 
@@ -2614,4 +2614,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ed6be69e97d1a2546a24768bb20997c723e99a68cd1b11142f1577873639d507') throw new Error('etcd-deploy was updated during this run; run it again');

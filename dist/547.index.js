@@ -661,12 +661,6 @@ __webpack_require__.d(__webpack_exports__, {
   etcdctlCommand: function() { return /* binding */ etcdctlCommand; }
 });
 
-// EXTERNAL MODULE: external "node:os"
-var external_node_os_ = __webpack_require__(48161);
-// EXTERNAL MODULE: ./src/ci/open.ts + 1 modules
-var ci_open = __webpack_require__(49425);
-// EXTERNAL MODULE: ./src/ci/port.ts
-var port = __webpack_require__(27549);
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/failure.ts
@@ -715,20 +709,6 @@ const suggestCommandWithDashes = (args) => {
 	return (0,advised_command/* shell */.vf) `etcd-deploy etcdctl ${[...args.slice(0, at), '--', ...args.slice(at)]}`;
 };
 
-// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
-var read = __webpack_require__(74271);
-// EXTERNAL MODULE: ./src/inputs/secrets.ts
-var secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
-var inputs_source = __webpack_require__(74540);
-// EXTERNAL MODULE: ./src/inputs/table.ts
-var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/run-environment.ts
-var run_environment = __webpack_require__(58830);
-// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
-var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/report/redact.ts
-var redact = __webpack_require__(20649);
 // EXTERNAL MODULE: ./src/health/rules/serving.ts
 var serving = __webpack_require__(62806);
 // EXTERNAL MODULE: ./src/host/as-member.ts
@@ -824,112 +804,17 @@ const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoint
 	});
 };
 
-// EXTERNAL MODULE: ./src/run/pull-request.ts + 1 modules
-var pull_request = __webpack_require__(11222);
-// EXTERNAL MODULE: ./src/run/run.ts
-var run_run = __webpack_require__(19240);
-// EXTERNAL MODULE: ./src/time/abort.ts
-var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 1 modules
-var found_inputs = __webpack_require__(35993);
+// EXTERNAL MODULE: ./src/terminal/subcommand.ts
+var subcommand = __webpack_require__(10065);
 ;// CONCATENATED MODULE: ./src/terminal/etcdctl.ts
 
 
 
-
-
-
-
-
-
-
-
-
-
-
-
-
 const OWN_FAILURE_STATUS = 255;
-const CLEANUP_MS = 2000;
-const etcdctlCommand = async (commandLine) => {
-	const { env, stdout, stderr } = process;
-	const secrets = (0,redact/* makeSecretRegistry */.yK)();
-	const log = await (0,ci_open/* openCi */.l)('command-line', {
-		redact: secrets.redact,
-		env,
-		stdout: stderr,
-		stderr,
-		directory: undefined,
-	});
-	const controller = new AbortController();
-	const interrupted = new Promise((resolve) => {
-		const stop = (name) => {
-			resolve(128 + external_node_os_.constants.signals[name]);
-			controller.abort();
-		};
-		for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
-			process.once(name, () => stop(name));
-		// As with `| head`.
-		for (const stream of [stdout, stderr])
-			stream.on('error', () => stop('SIGPIPE'));
-	});
-	const { signal } = controller;
-	// Routine log lines would be mixed with etcdctl's output.
-	const ci = { ...log, info: log.debug, infoToStderr: log.debug, progress: () => undefined };
-	const running = connectAndRun(commandLine, {
-		ci,
-		signal,
-		abort: () => controller.abort(),
-		maskSecret: secrets.add,
-	}).catch((error) => {
-		if (!signal.aborted)
-			ci.fail((0,error_layout/* layOutError */.B)(error, secrets.redact));
-		return OWN_FAILURE_STATUS;
-	});
-	const code = await Promise.race([interrupted, running]);
-	// A slow reader, such as a pager, gets all the output.
-	if (signal.aborted)
-		await (0,abort/* waitAtMost */._R)(running, CLEANUP_MS);
-	else
-		await Promise.race([interrupted, (0,ci_open/* flushStreams */.k)([stdout, stderr], 2 ** 31 - 1)]);
-	process.exit(code);
-};
-const connectAndRun = async (commandLine, context) => {
-	const { env } = process;
-	const { ci, maskSecret } = context;
-	const startedAt = new Date();
+const etcdctlCommand = (commandLine) => (0,subcommand/* runSubcommand */.v)(commandLine, { invalidInput: OWN_FAILURE_STATUS, failure: OWN_FAILURE_STATUS }, async (open) => {
 	const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes);
-	const source = (0,inputs_source/* collectInputTexts */.DD)({
-		env,
-		commandLine,
-		plugin: false,
-		readFile: inputs_source/* readTextFile */.Gu,
-		where: (0,port/* isInCi */._F)(env) ? 'ci' : 'terminal',
-		fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
-	});
-	(0,secrets/* secretTexts */.V)(source.read).forEach(maskSecret);
-	const parse = (completed, keyring) => {
-		for (const warning of completed.warnings)
-			ci.warning(warning);
-		if (completed.clustersFile && !completed.cluster)
-			throw (0,table/* inputFailure */.vQ)(completed.problems);
-		return (0,read/* readInputs */.Ko)(completed.read, env, startedAt, { ...completed, keyring, wording: table/* GENERIC_WORDING */.h8 });
-	};
-	const { inputs, log } = !(0,port/* isInCi */._F)(env)
-		? await (0,found_inputs.readWithFoundKeys)({ ...context, source, parse })
-		: { inputs: parse(source, undefined), log: ci };
-	for (const warning of inputs.warnings)
-		ci.warning(warning);
-	(0,pull_request/* requireReviewedDestinations */.E)(inputs.desired, source, env);
-	const run = (0,run_run/* newRun */.uH)({
-		...context,
-		ci: log,
-		inputs,
-		environment: (0,run_environment/* detectEnvironment */.p)('command-line', env),
-		startedAt,
-	});
-	return runUsersEtcdctl(run, call, process);
-};
+	return runUsersEtcdctl(await open(), call, process);
+});
 
 
 /***/ }),
@@ -1722,6 +1607,314 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, certi
 
 /***/ }),
 
+/***/ 79662:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  logsCommand: function() { return /* binding */ logsCommand; }
+});
+
+// EXTERNAL MODULE: external "node:events"
+var external_node_events_ = __webpack_require__(78474);
+// EXTERNAL MODULE: ./src/time/format.ts
+var format = __webpack_require__(56622);
+// EXTERNAL MODULE: ./src/inputs/parse.ts
+var parse = __webpack_require__(13718);
+// EXTERNAL MODULE: ./src/inputs/restore-from.ts
+var restore_from = __webpack_require__(34676);
+// EXTERNAL MODULE: ./src/inputs/table.ts
+var table = __webpack_require__(85541);
+;// CONCATENATED MODULE: ./src/inputs/log-options.ts
+
+
+
+
+const DEFAULT_LINES = 100;
+const SINCE_EXAMPLE = '30m, or 2026-12-24T03:00Z';
+const parseSince = (text, now) => {
+	const ago = (0,format/* parseDuration */.E9)(text.replace(/^-/, ''));
+	if (ago !== undefined)
+		return (0,table/* good */.uw)(Math.max(0, Math.round(now.getTime() - ago)) * 1000);
+	const parsed = (0,restore_from/* parseRestoreTime */.r)(text);
+	if (!parsed?.ok)
+		return (0,table/* bad */.MB)(text, parsed?.errors[0].rule ?? 'is not a duration or a time', SINCE_EXAMPLE);
+	const ms = Date.parse(parsed.value.time);
+	return ms > now.getTime() ? (0,table/* bad */.MB)(text, 'is in the future', SINCE_EXAMPLE) : (0,table/* good */.uw)(Math.max(0, ms) * 1000);
+};
+const readLogOptions = (flags, now) => {
+	const errors = [];
+	const read = (name, parse) => {
+		const text = flags.get(name)?.at(-1);
+		const parsed = text === undefined ? undefined : parse(text.trim());
+		if (parsed?.ok !== false)
+			return parsed?.value;
+		const { rule, example } = parsed.errors[0];
+		return void errors.push({ argument: `--${name}`, rule: `${rule} (example: ${example})` });
+	};
+	const since = read('since', (text) => parseSince(text, now));
+	const lines = read('lines', (0,parse/* integerParser */.o4)(0, 1_000_000, '500'));
+	const members = (flags.get('member') ?? []).flatMap((list) => list.split(',').map((name) => name.trim()));
+	// An unset variable must not select every member.
+	if (members.includes(''))
+		errors.push({ argument: '--member', rule: 'has an empty name' });
+	const follow = read('follow', (text) => (0,parse/* parseBoolean */.yG)(text || 'true')) ?? false;
+	return {
+		options: { since, lines: lines ?? (since === undefined ? DEFAULT_LINES : undefined), follow, members },
+		errors,
+	};
+};
+
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
+var found_start = __webpack_require__(59164);
+// EXTERNAL MODULE: ./src/failure.ts
+var src_failure = __webpack_require__(1633);
+// EXTERNAL MODULE: external "node:stream"
+var external_node_stream_ = __webpack_require__(57075);
+// EXTERNAL MODULE: ./src/host/run-script.ts
+var run_script = __webpack_require__(15687);
+// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
+var scripts = __webpack_require__(57568);
+;// CONCATENATED MODULE: ./src/host/journal.ts
+
+
+
+const MAX_LINE_LENGTH = 64 * 1024;
+const BUFFER_BYTES = 256 * 1024;
+const parseJournalLine = (line, previousTime) => {
+	const [prefix = '', seconds, micros] = /^(\d{1,10})\.(\d{6}) /.exec(line) ?? [];
+	const end = line.length > MAX_LINE_LENGTH ? '...' : '';
+	const text = line.slice(prefix.length, MAX_LINE_LENGTH) + end;
+	return { time: prefix === '' ? previousTime : Number(`${seconds}${micros}`), text };
+};
+const streamJournal = async function* (session, serviceName, { since = 0, lines, follow = false }) {
+	const stdout = new external_node_stream_.PassThrough({ highWaterMark: BUFFER_BYTES, encoding: 'utf8' });
+	let errors = '';
+	const stderr = new external_node_stream_.Writable({
+		write: (chunk, _, done) => {
+			errors = (errors + chunk.toString()).slice(-2000);
+			done();
+		},
+	});
+	// Given both options, some versions of journalctl print the first lines since that time, not the last.
+	const range = lines === undefined ? ['--no-tail', `--since=@${Math.floor(since / 1e6)}`] : [`--lines=${lines}`];
+	const args = [serviceName, ...range, ...(follow ? ['--follow'] : [])];
+	const script = scripts.sh['stream-journal'];
+	const ended = session.run({ label: 'read the journal', script, args, stdout, stderr, timeoutMs: 30_000 });
+	void ended.catch(() => { }).then(() => stdout.end());
+	let [unfinished, time] = ['', 0];
+	for await (const chunk of stdout) {
+		const texts = (unfinished + chunk).split('\n');
+		unfinished = texts.pop().slice(0, MAX_LINE_LENGTH + 1);
+		const parsed = texts.map((text) => {
+			const line = parseJournalLine(text, time);
+			time = line.time;
+			return line;
+		});
+		yield parsed.filter((line) => line.time >= since);
+	}
+	const result = await ended;
+	if (result.code !== 0)
+		throw (0,run_script/* commandFailure */._I)(session, 'cannot read the journal', { ...result, stderr: errors });
+};
+
+// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
+var choose_cluster = __webpack_require__(51394);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/run/first-connection.ts
+var first_connection = __webpack_require__(96192);
+// EXTERNAL MODULE: ./src/run/locate/search.ts
+var search = __webpack_require__(47434);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
+var run_sessions = __webpack_require__(62853);
+;// CONCATENATED MODULE: ./src/run/logs/merge.ts
+
+const mergeByTime = async function* (streams, maxWaitMs) {
+	const sources = streams.map((batches) => ({
+		batches,
+		queue: [],
+		arrivedAt: 0,
+		isReading: false,
+	}));
+	// Racing the pending reads instead would add a listener to an idle stream's promise for every batch.
+	let wake = () => { };
+	const read = async (source) => {
+		source.isReading = true;
+		const next = await source.batches.next();
+		if (!next.done && next.value.length === 0)
+			return void read(source);
+		const queue = next.done ? [] : next.value.toReversed();
+		Object.assign(source, { queue, arrivedAt: performance.now(), isReading: false });
+		wake();
+	};
+	const earliest = () => sources
+		.filter(({ queue }) => queue.length > 0)
+		.sort((a, b) => a.queue.at(-1).time - b.queue.at(-1).time)[0];
+	const waitLeftMs = (source) => source && maxWaitMs !== undefined ? source.arrivedAt + maxWaitMs - performance.now() : Infinity;
+	const isAnyReading = () => sources.some(({ isReading }) => isReading);
+	for (const source of sources)
+		void read(source);
+	while (isAnyReading() || earliest()) {
+		if (isAnyReading()) {
+			const arrival = new Promise((resolve) => (wake = () => resolve(true)));
+			const ms = waitLeftMs(earliest());
+			if (await (ms === Infinity ? arrival : (0,abort/* waitAtMost */._R)(arrival, Math.max(ms, 1))))
+				continue;
+		}
+		const lines = [];
+		for (let source = earliest(); source && !(isAnyReading() && waitLeftMs(source) > 0); source = earliest()) {
+			lines.push(source.queue.pop());
+			if (source.queue.length > 0)
+				continue;
+			// The stream's next batch may have the earliest line.
+			void read(source);
+			break;
+		}
+		if (lines.length > 0)
+			yield lines;
+	}
+};
+
+;// CONCATENATED MODULE: ./src/run/logs/logs.ts
+
+
+
+
+
+
+
+
+
+
+const FOLLOW_WAIT_MS = 250;
+const printLogs = async (run, options, print) => {
+	const all = run.inputs.desired.members;
+	if (all.length === 0)
+		throw new src_failure/* Failure */.HR({ what: 'logs reads the journals over SSH', next: 'set hosts instead of endpoints' });
+	// A name that only an adopted member's host knows needs a search of all hosts.
+	const members = unmatched(options.members, all).length > 0 ? all : all.filter(isAmong(options.members));
+	const { sessions, failures } = await (0,first_connection/* untilAnyHostAnswers */.Ex)(run, (0,first_connection/* retryingOpener */.Uh)(run, members, (0,run_sessions/* sshOptions */.bN)(run), 'any'));
+	try {
+		for (const failure of failures)
+			run.ci.warning((0,src_failure/* errorSentence */.O8)(failure));
+		const journals = await (0,abort/* untilAborted */.Eu)(findJournals(run, members, sessions, options.members), run.signal);
+		await (0,abort/* untilAborted */.Eu)(printJournals(run, journals, options, print), run.signal);
+	}
+	finally {
+		await (0,first_connection/* closeSessions */.MK)(sessions);
+	}
+};
+const isAmong = (names) => ({ name, address, ssh }) => names.length === 0 || [name, address, ssh.host].some((one) => names.includes(one));
+const unmatched = (names, members) => names.filter((name) => !members.some(isAmong([name])));
+const findJournals = async ({ ci, inputs }, members, sessions, wanted) => {
+	const searches = sessions.map((session) => (0,search/* searchHost */.r0)(session, members.find(({ name }) => name === session.member)).catch((error) => {
+		ci.warning((0,src_failure/* errorSentence */.O8)(error));
+		return [];
+	}));
+	const hosts = (await Promise.all(searches)).flat();
+	if (hosts.length === 0)
+		throw incompleteLogFailure(members);
+	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, inputs.explicitLayout, 'running or stopped');
+	if (choice.kind !== 'found')
+		throw new src_failure/* Failure */.HR(choice.facts);
+	const rows = hosts.map(({ member }, index) => {
+		const etcd = choice.etcds[index];
+		const name = (etcd && (0,found_start/* startSettings */.Y_)(etcd)?.value('name')) ?? '';
+		return { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false };
+	});
+	const named = (0,choose_cluster/* withListedNames */.aU)(members, rows);
+	const unknown = unmatched(wanted, [...members, ...named]);
+	if (unknown.length > 0) {
+		const next = `set --member to an address in hosts, or to one of ${named.map(({ name }) => name).join(', ')}`;
+		throw new src_failure/* Failure */.HR({ what: `no member is named ${unknown.join(', ')}`, next });
+	}
+	return members.flatMap((given, index) => {
+		const [member, at] = [named[index], hosts.findIndex((host) => host.member === given)];
+		if (![given, member].some(isAmong(wanted)))
+			return [];
+		if (at < 0)
+			return { member };
+		// A host keeps the journal of a service that has been removed.
+		const { serviceName, owner } = choice.etcds[at] ?? choice.sampleEtcd;
+		if (serviceName !== undefined)
+			return { member, source: { session: hosts[at].session, serviceName } };
+		ci.warning(`${member.name} runs in ${owner} instead of a systemd service, so it has no journal; use ${(0,advised_command/* shell */.vf) `crictl logs`} or ${(0,advised_command/* shell */.vf) `docker logs`} there`);
+		return { member };
+	});
+};
+const printJournals = async ({ ci, signal }, journals, { since, lines, follow }, print) => {
+	const width = Math.max(...journals.map(({ member }) => member.name.length));
+	const incomplete = new Set(journals.filter(({ source }) => source === undefined));
+	const lastTimes = new Map();
+	async function* read(journal, range) {
+		if (incomplete.has(journal))
+			return;
+		const { session, serviceName } = journal.source;
+		const name = journal.member.name.padEnd(width);
+		try {
+			for await (const batch of streamJournal(session, serviceName, range)) {
+				if (batch.length > 0)
+					lastTimes.set(journal, batch.at(-1).time);
+				yield batch.map(({ time, text }) => ({ time, text: `${name} ${text}` }));
+			}
+		}
+		catch (error) {
+			incomplete.add(journal);
+			if (!signal.aborted)
+				ci.warning(`the lines of ${journal.member.name} end here: ${(0,src_failure/* errorClause */.Y7)(error)}`);
+		}
+	}
+	const printMerged = async (rangeOf, maxWaitMs) => {
+		const streams = journals.map((journal) => read(journal, rangeOf(journal)));
+		for await (const batch of mergeByTime(streams, maxWaitMs))
+			await print(batch.map(({ time, text }) => `${new Date(time / 1000).toISOString()} ${text}`));
+	};
+	// The existing lines are merged on their own, because only then can a line wait for a slow host.
+	await printMerged(() => ({ since, lines }));
+	if (follow) {
+		const continued = (last) => last === undefined ? { since, lines } : { since: last + 1 };
+		await printMerged((journal) => ({ ...continued(lastTimes.get(journal)), follow }), FOLLOW_WAIT_MS);
+	}
+	if (incomplete.size > 0)
+		throw incompleteLogFailure([...incomplete].map(({ member }) => member));
+	if (lastTimes.size === 0)
+		ci.notice('the journals have no such lines');
+};
+const incompleteLogFailure = (members) => new src_failure/* Failure */.HR({
+	what: `the log lacks lines of ${members.map(({ name }) => name).join(', ')}`,
+	next: 'see the warnings above for the cause, or select the other members with --member',
+});
+
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/terminal/subcommand.ts
+var subcommand = __webpack_require__(10065);
+;// CONCATENATED MODULE: ./src/terminal/logs.ts
+
+
+
+
+
+const logsCommand = (commandLine) => {
+	const { stdout } = process;
+	const { options, errors } = readLogOptions(commandLine.logFlags ?? new Map(), new Date());
+	const checked = { ...commandLine, errors: [...commandLine.errors, ...errors] };
+	return (0,subcommand/* runSubcommand */.v)(checked, { invalidInput: 2, failure: 1 }, async (open, redact) => {
+		await printLogs(await open(), options, async (lines) => {
+			if (!stdout.write(`${(0,src_text/* escapeForLog */.zB)(redact(lines.join('\n')))}\n`))
+				await (0,external_node_events_.once)(stdout, 'drain');
+		});
+		return 0;
+	});
+};
+
+
+/***/ }),
+
 /***/ 37956:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -2126,8 +2319,123 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 };
 
 
+/***/ }),
+
+/***/ 10065:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   v: function() { return /* binding */ runSubcommand; }
+/* harmony export */ });
+/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
+/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _ci_open_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49425);
+/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27549);
+/* harmony import */ var _inputs_read_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74271);
+/* harmony import */ var _inputs_secrets_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73332);
+/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74540);
+/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85541);
+/* harmony import */ var _run_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58830);
+/* harmony import */ var _report_error_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96216);
+/* harmony import */ var _report_redact_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(20649);
+/* harmony import */ var _run_pull_request_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11222);
+/* harmony import */ var _run_run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
+/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(2343);
+/* harmony import */ var _found_inputs_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35993);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const CLEANUP_MS = 2000;
+const runSubcommand = async (commandLine, statuses, work) => {
+	const { env, stdout, stderr } = process;
+	const secrets = (0,_report_redact_js__WEBPACK_IMPORTED_MODULE_9__/* .makeSecretRegistry */ .yK)();
+	const log = await (0,_ci_open_js__WEBPACK_IMPORTED_MODULE_1__/* .openCi */ .l)('command-line', {
+		redact: secrets.redact,
+		env,
+		stdout: stderr,
+		stderr,
+		directory: undefined,
+	});
+	const controller = new AbortController();
+	const interrupted = new Promise((resolve) => {
+		const stop = (name) => {
+			resolve(128 + node_os__WEBPACK_IMPORTED_MODULE_0__.constants.signals[name]);
+			controller.abort();
+		};
+		for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+			process.once(name, () => stop(name));
+		// As with `| head`.
+		for (const stream of [stdout, stderr])
+			stream.on('error', () => stop('SIGPIPE'));
+	});
+	const { signal } = controller;
+	// Routine log lines would be mixed with the subcommand's output.
+	const ci = { ...log, info: log.debug, infoToStderr: log.debug, progress: () => undefined };
+	const context = { ci, signal, abort: () => controller.abort(), maskSecret: secrets.add };
+	let run;
+	const open = async () => (run = await openRun(commandLine, context));
+	const running = work(open, secrets.redact).catch((error) => {
+		if (!signal.aborted)
+			ci.fail((0,_report_error_layout_js__WEBPACK_IMPORTED_MODULE_8__/* .layOutError */ .B)(error, secrets.redact));
+		return run ? statuses.failure : statuses.invalidInput;
+	});
+	const code = await Promise.race([interrupted, running]);
+	// A slow reader, such as a pager, gets all the output.
+	if (signal.aborted)
+		await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_12__/* .waitAtMost */ ._R)(running, CLEANUP_MS);
+	else
+		await Promise.race([interrupted, (0,_ci_open_js__WEBPACK_IMPORTED_MODULE_1__/* .flushStreams */ .k)([stdout, stderr], 2 ** 31 - 1)]);
+	process.exit(code);
+};
+const openRun = async (commandLine, context) => {
+	const { env } = process;
+	const { ci, maskSecret } = context;
+	const startedAt = new Date();
+	const source = (0,_inputs_source_js__WEBPACK_IMPORTED_MODULE_5__/* .collectInputTexts */ .DD)({
+		env,
+		commandLine,
+		plugin: false,
+		readFile: _inputs_source_js__WEBPACK_IMPORTED_MODULE_5__/* .readTextFile */ .Gu,
+		where: (0,_ci_port_js__WEBPACK_IMPORTED_MODULE_2__/* .isInCi */ ._F)(env) ? 'ci' : 'terminal',
+		fallbacks: { 'ssh-known-hosts': () => (0,_inputs_source_js__WEBPACK_IMPORTED_MODULE_5__/* .userKnownHosts */ .ms)(env, _inputs_source_js__WEBPACK_IMPORTED_MODULE_5__/* .readTextFile */ .Gu) },
+	});
+	(0,_inputs_secrets_js__WEBPACK_IMPORTED_MODULE_4__/* .secretTexts */ .V)(source.read).forEach(maskSecret);
+	const parse = (completed, keyring) => {
+		for (const warning of completed.warnings)
+			ci.warning(warning);
+		if (completed.clustersFile && !completed.cluster)
+			throw (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_6__/* .inputFailure */ .vQ)(completed.problems);
+		return (0,_inputs_read_js__WEBPACK_IMPORTED_MODULE_3__/* .readInputs */ .Ko)(completed.read, env, startedAt, { ...completed, keyring, wording: _inputs_table_js__WEBPACK_IMPORTED_MODULE_6__/* .GENERIC_WORDING */ .h8 });
+	};
+	const { inputs, log } = !(0,_ci_port_js__WEBPACK_IMPORTED_MODULE_2__/* .isInCi */ ._F)(env)
+		? await (0,_found_inputs_js__WEBPACK_IMPORTED_MODULE_13__.readWithFoundKeys)({ ...context, source, parse })
+		: { inputs: parse(source, undefined), log: ci };
+	for (const warning of inputs.warnings)
+		ci.warning(warning);
+	(0,_run_pull_request_js__WEBPACK_IMPORTED_MODULE_10__/* .requireReviewedDestinations */ .E)(inputs.desired, source, env);
+	return (0,_run_run_js__WEBPACK_IMPORTED_MODULE_11__/* .newRun */ .uH)({
+		...context,
+		ci: log,
+		inputs,
+		environment: (0,_run_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .detectEnvironment */ .p)('command-line', env),
+		startedAt,
+	});
+};
+
+
 /***/ })
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ed6be69e97d1a2546a24768bb20997c723e99a68cd1b11142f1577873639d507') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -16590,4 +16590,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0669c551f7d3e16188052a49154d45031add3eb09ce9fe1043330ed0bafc295e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ed6be69e97d1a2546a24768bb20997c723e99a68cd1b11142f1577873639d507') throw new Error('etcd-deploy was updated during this run; run it again');

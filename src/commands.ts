@@ -11,6 +11,9 @@ export const runCommandLine = async (commandLine: CommandLine): Promise<void> =>
   } else if (command === 'etcdctl') {
     const { etcdctlCommand } = await import(/* webpackChunkName: "terminal" */ './terminal/etcdctl.js')
     await etcdctlCommand(commandLine)
+  } else if (command === 'logs') {
+    const { logsCommand } = await import(/* webpackChunkName: "terminal" */ './terminal/logs.js')
+    await logsCommand(commandLine)
   } else if (command === 'init') {
     const { init } = await import(/* webpackChunkName: "init" */ './init/init.js')
     const { findRoute } = await import(/* webpackChunkName: "terminal" */ './terminal/ssh-route.js')

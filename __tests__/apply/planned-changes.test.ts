@@ -96,6 +96,7 @@ const READS = [
   'listOldDirectories',
   'findSnapshotOnHost',
   'streamFromHost',
+  'streamJournal',
   'streamKeySizes',
   'readPeerSockets',
   'downloadMetrics',

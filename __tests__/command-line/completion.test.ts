@@ -34,6 +34,7 @@ describe.each(['shopt -s hostcomplete', 'shopt -u hostcomplete'])('bash completi
     ['i\t', ['init']],
     ['hea\ts\t--ho\t', ['health', 'staging', '--hosts']],
     ['plan --json --cluster p\t', ['plan', '--json', '--cluster', 'production']],
+    ['lo\ts\t--fol\t', ['logs', 'staging', '--follow']],
     ['help soa\t', ['help', 'soak']],
     ['completion z\t', ['completion', 'zsh']],
     ['replay rep\t', ['replay', 'report.json']],

@@ -115,6 +115,22 @@ describe('a command with streamed stdout and stderr', () => {
     expect(Buffer.concat(errors).toString()).toBe('typed\n:1')
   })
 
+  it('stops the command while stdout is not read, although stderr is', async () => {
+    const pieces = 64
+    const script = `for n in $(seq ${pieces}); do head -c 262144 /dev/zero; echo >&2; read -r _; done`
+    const { stdin, stdout, stderr, ended } = attached(script)
+    let printed = 0
+    stderr.on('data', (chunk: Buffer) => {
+      printed += chunk.length
+      stdin.write('\n'.repeat(chunk.length))
+    })
+    for (let before = -1; printed === 0 || printed > before; await sleep(500)) before = printed
+    expect(printed).toBeLessThan(pieces / 2)
+    stdout.resume()
+    expect((await ended).code).toBe(0)
+    expect(printed).toBe(pieces)
+  })
+
   it('passes every byte value in both directions', async () => {
     const bytes = Buffer.alloc(MIB, Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)))
     const { stdin, stdout, ended } = attached('exec cat')

@@ -9,6 +9,7 @@ import {
   inputsOfType,
   isFleetOperation,
 } from '../inputs/table.js'
+import { splitOnce } from '../text.js'
 import { COMMAND_ADVICE, COMMAND_ALIASES, foreignOptionError, mistypedOptionError } from './suggestions.js'
 
 /** Inputs that are true or false: as flags, `--canary` and `--no-canary`. */
@@ -69,8 +70,22 @@ export const INIT_FLAGS = {
 } as const
 /* eslint-enable no-restricted-syntax */
 
+/** Flags that only `logs` has. */
+export const LOGS_FLAGS = {
+  since: {
+    description: 'Shows all entries since a duration ago, such as 30m, or since a time with its zone.',
+  },
+  lines: {
+    type: 'number',
+    description: 'Shows only the last entries of each member. Short form: -n.',
+    default: '100, or all with --since',
+  },
+  follow: { type: 'boolean', description: 'Keeps printing new entries until Ctrl-C. Short form: -f.' },
+  member: { type: 'list', description: 'The members to show, by name or address.', default: 'all members' },
+} as const
+
 /** The subcommands that are not operations. */
-export const OTHER_COMMANDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const
+export const OTHER_COMMANDS = ['init', 'etcdctl', 'logs', 'replay', 'completion', 'help', 'version'] as const
 
 export const COMMANDS: readonly string[] = [...OPERATION_VALUES, ...FLEET_OPERATIONS, ...OTHER_COMMANDS]
 
@@ -84,7 +99,7 @@ export const needsNoValue = (name: string): boolean =>
 
 export interface CommandLine extends GivenFlags {
   /** `run` for an operation, and `unknown` if the first argument is not a subcommand. */
-  readonly command: 'run' | 'init' | 'etcdctl' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
+  readonly command: 'run' | (typeof OTHER_COMMANDS)[number] | 'unknown'
   /** The command's argument (a shell, report or operation), or a suggestion for an unknown command. */
   readonly argument: string
   /** What to do instead of an unknown command that other tools have. */
@@ -101,6 +116,8 @@ export interface CommandLine extends GivenFlags {
   readonly etcdctlArgs?: readonly string[]
   /** The arguments between `etcdctl` and `--`. */
   readonly beforeDashes?: readonly string[]
+  /** The flags in `LOGS_FLAGS`. Set only for the `logs` subcommand. */
+  readonly logFlags?: GivenFlags['flags']
 }
 
 /**
@@ -110,6 +127,7 @@ export interface CommandLine extends GivenFlags {
  */
 export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
   if (argv[0] === 'etcdctl') return parseEtcdctlCommand(argv.slice(1))
+  if (argv[0] === 'logs') return parseLogsCommand(argv.slice(1))
   const flags = new Map<string, string[]>()
   const errors: { argument: string; rule: string }[] = []
   const addValue = (name: string, value: string): void => {
@@ -172,25 +190,47 @@ export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
       }
 }
 
-/** Parses `[CLUSTER] [flags] -- ARGS`, which follow `etcdctl`. The flags are those of `status`. */
+/** Parses the cluster and the inputs of a subcommand, which are those of `status`. */
+const parseLikeStatus = (command: 'etcdctl' | 'logs', argv: readonly string[], hint = ''): CommandLine => {
+  const line = parseProgramArguments(['status', ...argv])
+  if (line.command === 'help') return { ...line, argument: command }
+  const unusedFlagErrors = Object.keys(CLI_FLAGS)
+    .filter((name) => argv.some((argument) => argument.split('=')[0] === `--${name}`))
+    .map((name) => ({ argument: `--${name}`, rule: `does nothing for ${command}${hint}` }))
+  return { ...line, command, errors: [...line.errors, ...unusedFlagErrors] }
+}
+
+/** Parses `[CLUSTER] [flags] -- ARGS`, which follow `etcdctl`. */
 const parseEtcdctlCommand = (argv: readonly string[]): CommandLine => {
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length
-  const cliArgs = argv.slice(0, end)
-  const line = parseProgramArguments(['status', ...cliArgs])
-  if (line.command === 'help') return { ...line, argument: 'etcdctl' }
-  const unusedFlagErrors = Object.keys(CLI_FLAGS)
-    .filter((name) => cliArgs.some((argument) => argument.split('=')[0] === `--${name}`))
-    .map((name) => ({
-      argument: `--${name}`,
-      rule: 'does nothing for etcdctl, whose own flags come after --',
-    }))
-  return {
-    ...line,
-    command: 'etcdctl',
-    errors: [...line.errors, ...unusedFlagErrors],
-    etcdctlArgs: argv.slice(end + 1),
-    beforeDashes: cliArgs,
+  const beforeDashes = argv.slice(0, end)
+  const line = parseLikeStatus('etcdctl', beforeDashes, ', whose own flags come after --')
+  return { ...line, etcdctlArgs: argv.slice(end + 1), beforeDashes }
+}
+
+/** The spellings of journalctl, kubectl and docker. */
+const LOGS_ALIASES: ReadonlyMap<string, string> = new Map([
+  ['-f', '--follow'],
+  ['-n', '--lines'],
+  ['--tail', '--lines'],
+])
+
+/** Parses `[CLUSTER] [flags]`, which follow `logs`. Its own flags may also precede the cluster. */
+const parseLogsCommand = (argv: readonly string[]): CommandLine => {
+  const logFlags = new Map<string, string[]>()
+  const [others, rest] = [[] as string[], [...argv]]
+  while (rest.length > 0) {
+    const argument = rest.shift()!
+    const [flag, inlineValue] = splitOnce(argument.replace(/^-n(?=\d)/, '-n='), '=')
+    const name = Object.keys(LOGS_FLAGS).find((one) => `--${one}` === (LOGS_ALIASES.get(flag) ?? flag))
+    if (name === undefined) {
+      others.push(argument)
+      continue
+    }
+    const takesNext = name !== 'follow' && flag === argument && !rest[0]?.startsWith('--')
+    logFlags.set(name, [...(logFlags.get(name) ?? []), takesNext ? (rest.shift() ?? '') : inlineValue])
   }
+  return { ...parseLikeStatus('logs', others), logFlags }
 }
 
 /** An address that was given without `--hosts` is not a cluster name. */

@@ -1,6 +1,13 @@
 /** The completion scripts for bash, zsh and fish. */
 import { OPERATION_VALUES } from '../cluster/operations.js'
-import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, CLI_OPTIONS } from './options.js'
+import {
+  type CliOption,
+  INIT_OPTIONS,
+  INPUT_OPTIONS,
+  LOGS_OPTIONS,
+  optionSummary,
+  CLI_OPTIONS,
+} from './options.js'
 import { COMMANDS, INPUT_FLAGS, SWITCHES } from './arguments.js'
 
 const SHELLS: Readonly<Record<string, () => string>> = {
@@ -15,7 +22,7 @@ export const CLUSTER_NAMES = 'clusters'
 const LIST_CLUSTERS = `etcd-deploy completion ${CLUSTER_NAMES} 2>/dev/null`
 
 /** The subcommands that can be followed by a cluster name. */
-const BEFORE_CLUSTER = [...OPERATION_VALUES, 'etcdctl'].join(' ')
+const BEFORE_CLUSTER = [...OPERATION_VALUES, 'etcdctl', 'logs'].join(' ')
 
 const HELP_TOPICS = [...new Set([...COMMANDS, 'inputs', 'outputs', ...INPUT_FLAGS])].join(' ')
 
@@ -36,6 +43,7 @@ const OPTIONS: readonly CliOption[] = [
   })),
   ...CLI_OPTIONS,
   ...INIT_OPTIONS.map((option) => ({ ...option, description: `${optionSummary(option)}, for init` })),
+  ...LOGS_OPTIONS.map((option) => ({ ...option, description: `${optionSummary(option)}, for logs` })),
 ]
 
 const quotableSummary = (option: CliOption): string => optionSummary(option).replace(/[^\w ,./=@-]/g, '')

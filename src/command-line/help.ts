@@ -15,6 +15,7 @@ import {
   type CliOption,
   INIT_OPTIONS,
   INPUT_OPTIONS,
+  LOGS_OPTIONS,
   optionSummary,
   CLI_OPTIONS,
   plainDescription,
@@ -96,13 +97,14 @@ const commandRow = (command: string, summary: string): string => `  ${command.pa
 /** The main help must fit on a screen of 24 lines. */
 const mainHelp = (): string =>
   helpPage(
-    ['Usage: etcd-deploy OPERATION [CLUSTER] [--INPUT VALUE]...'],
     [
+      'Usage: etcd-deploy OPERATION [CLUSTER] [--INPUT VALUE]...',
       commandRow('init', 'writes etcd-clusters.yml for a new or existing cluster'),
       ...Object.entries(OPERATION_HELP).map(([command, { summary }]) => commandRow(command, summary)),
       commandRow('plan', 'is a dry run of deploy; also plan-restore and so on'),
       commandRow('clusters', 'validates etcd-clusters.yml and lists its clusters, offline'),
       commandRow('overview', 'combines the reports of all clusters in one table'),
+      commandRow('logs', "shows the members' journals as one log"),
       commandRow('etcdctl', 'runs etcdctl against the cluster, with the arguments after --'),
     ],
     [
@@ -228,6 +230,20 @@ const etcdctlHelp = (): string =>
       '  etcd-deploy etcdctl -- get --prefix /a',
       '  etcd-deploy etcdctl production -- put /a <value',
     ],
+  )
+
+const logsHelp = (): string =>
+  helpPage(
+    ['Usage: etcd-deploy logs [CLUSTER] [OPTION]... [--INPUT VALUE]...'],
+    wrapText(
+      "Merges the members' journals in time order, also while etcd is down. Each line begins with the time in UTC and the member's name. Accepts the inputs of status. If a host cannot be read, shows the others and exits with 1.",
+    ),
+    [
+      'Examples:',
+      '  etcd-deploy logs production --since 30m',
+      '  etcd-deploy logs --follow --member etcd-1,etcd-2',
+    ],
+    ['Options:', ...LOGS_OPTIONS.flatMap(optionLines)],
   )
 
 const clustersHelp = (): string =>
@@ -376,6 +392,7 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
   ['inputs', inputsHelp],
   ['outputs', outputsHelp],
   ['etcdctl', etcdctlHelp],
+  ['logs', logsHelp],
   ['replay', replayHelp],
   ['completion', completionHelp],
 ])

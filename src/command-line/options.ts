@@ -2,7 +2,7 @@
 import action from '../inputs/action.json'
 import type { InputSpec } from '../inputs/spec-types.js'
 import { CREDENTIAL_INPUTS, type InputName, specOf } from '../inputs/table.js'
-import { INIT_FLAGS, needsNoValue, CLI_FLAGS, RESULTS_DIR } from './arguments.js'
+import { INIT_FLAGS, LOGS_FLAGS, needsNoValue, CLI_FLAGS, RESULTS_DIR } from './arguments.js'
 
 export interface CliOption {
   readonly name: string
@@ -34,11 +34,15 @@ export const CLI_OPTIONS: readonly CliOption[] = Object.entries(CLI_FLAGS).map((
   description,
 }))
 
-export const INIT_OPTIONS: readonly CliOption[] = Object.entries(INIT_FLAGS).map(([name, flag]) => ({
-  name,
-  type: 'text',
-  ...flag,
-}))
+const optionsOf = (flags: typeof INIT_FLAGS | typeof LOGS_FLAGS): readonly CliOption[] =>
+  Object.entries<Omit<CliOption, 'name' | 'type'>>(flags).map(([name, flag]) => ({
+    name,
+    type: 'text',
+    ...flag,
+  }))
+
+export const INIT_OPTIONS = optionsOf(INIT_FLAGS)
+export const LOGS_OPTIONS = optionsOf(LOGS_FLAGS)
 
 /** Returns the first clause of an option's description, without examples. */
 export const optionSummary = ({ description }: CliOption): string =>

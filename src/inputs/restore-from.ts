@@ -40,7 +40,9 @@ const VAGUE_TIME =
  * Parses a time in `restore-from` to UTC. Rejects one that is invalid, or lacks its date, its time of day, or
  * an offset or UTC as zone. Undefined for a text that does not look like a time.
  */
-const parseRestoreTime = (text: string): Parsed<RestoreFrom> | undefined => {
+export const parseRestoreTime = (
+  text: string,
+): Parsed<Extract<RestoreFrom, { kind: 'time' }>> | undefined => {
   const [, year, month, day, hour, minute, second = '00', amOrPm, zone, zoneName] =
     TIME.exec(withNumericDate(text)) ?? []
   if (VAGUE_TIME.test(text))

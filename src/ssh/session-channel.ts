@@ -148,6 +148,17 @@ export const sendSignatureWithKey = (client: Client, { key }: UsableKey): void =
     )
 }
 
+/**
+ * stdout and stderr share one window, which ssh2 reopens whenever stderr is read (lib/client.js,
+ * lib/Channel.js). The keepalives of a live command would then let a paused stdout fill the memory.
+ */
+const keepWindowClosedWhilePaused = (channel: ClientChannel): void => {
+  const { stderr } = channel
+  const [push, read] = [stderr.push.bind(stderr), stderr._read.bind(stderr)]
+  stderr.push = (chunk: Buffer | null) => push(chunk) && !channel.isPaused()
+  stderr._read = (size) => void (channel.isPaused() || read(size))
+}
+
 /** A pool of sessions that were opened in advance. */
 export interface SpareSessions {
   /** Takes a session from the pool, if it has one. Resolves with undefined if it has failed or was closed. */
@@ -264,5 +275,6 @@ const recordExit = (channel: ClientChannel): StartedCommand => {
   // Node destroys a stream once both directions have ended, and ssh2 then closes the channel. The server
   // would then never send the exit status. So we close a channel only when we give up.
   channel.destroy = () => channel
+  keepWindowClosedWhilePaused(channel)
   return { channel, exitStatus: () => status }
 }

@@ -1,102 +1,19 @@
-/** The `etcdctl` subcommand. Only etcdctl writes to standard output, and no outputs or report are written. */
-import { constants } from 'node:os'
-import { flushStreams, openCi } from '../ci/open.js'
-import { isInCi } from '../ci/port.js'
+/** The `etcdctl` subcommand. Only etcdctl writes to standard output. */
 import type { CommandLine } from '../command-line/arguments.js'
 import { readEtcdctlCall } from '../etcd/api/etcdctl-call.js'
-import { readInputs } from '../inputs/read.js'
-import { secretTexts } from '../inputs/secrets.js'
-import { collectInputTexts, readTextFile, userKnownHosts } from '../inputs/source.js'
-import { GENERIC_WORDING, inputFailure } from '../inputs/table.js'
-import { detectEnvironment } from '../run-environment.js'
-import { layOutError } from '../report/error-layout.js'
-import { makeSecretRegistry } from '../report/redact.js'
 import { runUsersEtcdctl } from '../run/etcdctl.js'
-import { requireReviewedDestinations } from '../run/pull-request.js'
-import { type RunOptions, newRun } from '../run/run.js'
-import { waitAtMost } from '../time/abort.js'
-import { type KeySearchOptions, readWithFoundKeys } from './found-inputs.js'
+import { runSubcommand } from './subcommand.js'
 
 /** The exit status if etcd-deploy itself fails, as with ssh. etcdctl uses 1 to 6, and 128. */
 const OWN_FAILURE_STATUS = 255
 
-/** The time for closing connections and deleting temporary files after a signal. */
-const CLEANUP_MS = 2000
-
 /** Runs etcdctl against the cluster, and ends the process with its exit status. */
-export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> => {
-  const { env, stdout, stderr } = process
-  const secrets = makeSecretRegistry()
-  const log = await openCi('command-line', {
-    redact: secrets.redact,
-    env,
-    stdout: stderr,
-    stderr,
-    directory: undefined,
-  })
-  const controller = new AbortController()
-  const interrupted = new Promise<number>((resolve) => {
-    const stop = (name: 'SIGINT' | 'SIGTERM' | 'SIGHUP' | 'SIGPIPE'): void => {
-      resolve(128 + constants.signals[name])
-      controller.abort()
-    }
-    for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(name, () => stop(name))
-    // As with `| head`.
-    for (const stream of [stdout, stderr]) stream.on('error', () => stop('SIGPIPE'))
-  })
-  const { signal } = controller
-  // Routine log lines would be mixed with etcdctl's output.
-  const ci = { ...log, info: log.debug, infoToStderr: log.debug, progress: () => undefined }
-  const running = connectAndRun(commandLine, {
-    ci,
-    signal,
-    abort: () => controller.abort(),
-    maskSecret: secrets.add,
-  }).catch((error: unknown) => {
-    if (!signal.aborted) ci.fail(layOutError(error, secrets.redact))
-    return OWN_FAILURE_STATUS
-  })
-  const code = await Promise.race([interrupted, running])
-  // A slow reader, such as a pager, gets all the output.
-  if (signal.aborted) await waitAtMost(running, CLEANUP_MS)
-  else await Promise.race([interrupted, flushStreams([stdout, stderr], 2 ** 31 - 1)])
-  process.exit(code)
-}
-
-/** Reads the inputs as `status` does, and returns etcdctl's exit status. Throws Failure. */
-const connectAndRun = async (
-  commandLine: CommandLine,
-  context: Pick<RunOptions, 'ci' | 'signal' | 'abort' | 'maskSecret'>,
-): Promise<number> => {
-  const { env } = process
-  const { ci, maskSecret } = context
-  const startedAt = new Date()
-  const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes)
-  const source = collectInputTexts({
-    env,
+export const etcdctlCommand = (commandLine: CommandLine): Promise<void> =>
+  runSubcommand(
     commandLine,
-    plugin: false,
-    readFile: readTextFile,
-    where: isInCi(env) ? 'ci' : 'terminal',
-    fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
-  })
-  secretTexts(source.read).forEach(maskSecret)
-  const parse: KeySearchOptions['parse'] = (completed, keyring) => {
-    for (const warning of completed.warnings) ci.warning(warning)
-    if (completed.clustersFile && !completed.cluster) throw inputFailure(completed.problems)
-    return readInputs(completed.read, env, startedAt, { ...completed, keyring, wording: GENERIC_WORDING })
-  }
-  const { inputs, log } = !isInCi(env)
-    ? await readWithFoundKeys({ ...context, source, parse })
-    : { inputs: parse(source, undefined), log: ci }
-  for (const warning of inputs.warnings) ci.warning(warning)
-  requireReviewedDestinations(inputs.desired, source, env)
-  const run = newRun({
-    ...context,
-    ci: log,
-    inputs,
-    environment: detectEnvironment('command-line', env),
-    startedAt,
-  })
-  return runUsersEtcdctl(run, call, process)
-}
+    { invalidInput: OWN_FAILURE_STATUS, failure: OWN_FAILURE_STATUS },
+    async (open) => {
+      const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes)
+      return runUsersEtcdctl(await open(), call, process)
+    },
+  )

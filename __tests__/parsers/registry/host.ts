@@ -10,6 +10,7 @@ import { parseFlags } from '../../../src/etcd/settings/settings.js'
 import { Failure } from '../../../src/failure.js'
 import { parseSyncTimes } from '../../../src/host/data.js'
 import { explainExecError } from '../../../src/host/etcdctl.js'
+import { parseJournalLine } from '../../../src/host/journal.js'
 import { parseLockHolder } from '../../../src/host/lock.js'
 import { parseEnvironment } from '../../../src/host/parse-facts.js'
 import { parseStorage } from '../../../src/host/parse-storage.js'
@@ -189,6 +190,11 @@ export const HOST: readonly Parser[] = [
       ['etcd_server_id{server_id="', 'a', ''],
       ['', 'etcd_server_version{server_version="3', ''],
     ],
+  },
+  {
+    name: 'parseJournalLine',
+    read: (text) => new Date(parseJournalLine(text, 0).time / 1000).toISOString(),
+    samples: ['1798081200.000123 etcd[812]: {"level":"info"}', '     goroutine 1 [running]:'],
   },
   {
     name: 'jsonFields',

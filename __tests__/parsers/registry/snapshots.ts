@@ -1,5 +1,6 @@
 import { parseOldDirectories } from '../../../src/host/old-data.js'
 import { parseListedSnapshots } from '../../../src/host/stored-snapshots.js'
+import { parseSince } from '../../../src/inputs/log-options.js'
 import { parseRestoreFrom } from '../../../src/inputs/restore-from.js'
 import { ageIdentitiesIn } from '../../../src/inputs/restore.js'
 import { backupsNewestFirst, storedSnapshot } from '../../../src/plan/restore/choose-snapshot.js'
@@ -22,10 +23,15 @@ export const SNAPSHOTS: readonly Parser[] = [
     samples: ['folder\tL2EvYg==\t12\tshared\nlog\tAAAA\n4096\tAAAA\nlast\t00000000000000025f\n'],
   },
   {
-    name: 'parseRestoreFrom, ageIdentitiesIn',
-    read: (text) => [parseRestoreFrom(text, '/b', () => false), ageIdentitiesIn(text)],
+    name: 'parseRestoreFrom, parseSince, ageIdentitiesIn',
+    read: (text) => [
+      parseRestoreFrom(text, '/b', () => false),
+      parseSince(text, new Date(2e12)),
+      ageIdentitiesIn(text),
+    ],
     samples: [
       'latest',
+      '-1h30m',
       'Thu Dec 24 03:00:00 AM UTC 2026',
       'a:/b/c.db',
       '2026-12-24 03:00:10.5 +08:00',
