@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 78551:
+/***/ 51788:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -2792,7 +2792,49 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 
 // EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
 var parse_unit = __webpack_require__(75341);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var releases_release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+;// CONCATENATED MODULE: ./src/apply/release-on-host.ts
+
+
+
+
+
+
+
+const findReleaseOnHost = async (request, site, version) => {
+	if (!returnsTo(request, site.member, version))
+		return undefined;
+	const host = (0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member });
+	const wanted = { binDir: site.layout.binDir, version };
+	const kept = chooseKeptRelease(await (0,host_release/* listKeptReleases */.vq)(site, wanted), request.desired, version, host.machine);
+	const etcd = (0,adopted/* otherToolsBinary */.B)(host, version);
+	if (kept || etcd === undefined)
+		return kept;
+	const sha256 = await (0,host_release/* copyRelease */.nT)(site, { ...wanted, etcd }, 'check');
+	return sha256 === undefined ? undefined : { ...wanted, sha256, etcd };
+};
+const returnsTo = ({ observed, plan: { stages } }, member, version) => {
+	const current = (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, { name: member }), observed.cluster);
+	return (stages.some((stage) => stage.kind === 'start' && stage.items.some((item) => item.member === member)) ||
+		((0,staged_settings/* membersRestartedFor */.vz)(stages, 'release').includes(member) &&
+			(version === current || (0,cluster_version/* isDowngrade */.qk)([current], version))));
+};
+const chooseKeptRelease = (kept, { release }, version, machine) => {
+	const arch = (0,releases_release/* archOfMachine */.J4)(machine);
+	const withDigest = (digest = '') => kept.filter(({ sha256 }) => digest.startsWith(sha256));
+	const digests = release.archiveSha256.filter((digest) => digest.version !== '' || withDigest(digest.sha256).every((one) => one.version === version));
+	const given = (0,releases_release/* digestFromInput */.f_)(digests, version, arch);
+	const builds = kept.filter((one) => one.version === version);
+	const expected = withDigest(given ?? (0,releases_release/* pinnedDigest */.tN)(version, arch)).find((one) => builds.includes(one));
+	return expected ?? (given === undefined && builds.length === 1 ? builds[0] : undefined);
+};
+
 ;// CONCATENATED MODULE: ./src/apply/release.ts
+
+
 
 
 
@@ -2802,17 +2844,29 @@ var parse_unit = __webpack_require__(75341);
 
 const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
 const flagsToTry = ({ text, flags }) => flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(text) ?? []).slice(1);
+const fetchRelease = async (request, site, version) => {
+	if (await findReleaseOnHost(request, site, version))
+		return;
+	await request.fileProvider.archiveFor((0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member }).machine, version);
+};
 const MIN_UPLOAD_BYTES_PER_S = 50_000;
-const sendRelease = async (context, host, isMissing = false) => {
-	const [{ desired, fileProvider, say, debug, activity }, { member, machine, site }] = [context, host];
-	const [{ layout }, { release }] = [site, desired];
-	const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, release.version);
-	const location = { binDir: layout.binDir, version: release.version, sha256 };
+const sendRelease = async (context, host, { isMissing = false, version = context.desired.release.version } = {}) => {
+	const [{ fileProvider, say, debug, activity }, { member, machine, site }] = [context, host];
+	const { layout } = site;
+	const onHost = await findReleaseOnHost(context, site, version);
+	if (onHost) {
+		const { etcd } = onHost;
+		const sha256 = etcd === undefined ? undefined : await (0,host_release/* copyRelease */.nT)(site, { ...onHost, etcd }, 'copy');
+		say(`${member.name}: using etcd ${version} from ${etcd ?? (0,host_release/* releasePath */.bD)(onHost)}`);
+		return { version, sha256: sha256 ?? onHost.sha256 };
+	}
+	const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, version);
+	const location = { binDir: layout.binDir, version, sha256 };
 	if (!isMissing && (await (0,host_release/* isReleaseInstalled */.A$)(site, location)))
-		debug(`${member.name}: etcd ${release.version} is already installed`);
+		debug(`${member.name}: etcd ${version} is already installed`);
 	else {
 		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_BYTES_PER_S);
-		const onBytes = (bytes) => activity.set(`sending etcd ${release.version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
+		const onBytes = (bytes) => activity.set(`sending etcd ${version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
 		onBytes(0);
 		// Another tool's unit may run a copy of the binary, which only its digest identifies.
 		const recordsDigest = layout.adopted !== undefined;
@@ -2826,9 +2880,9 @@ const sendRelease = async (context, host, isMissing = false) => {
 			markerDir: temporary/* MARKER_DIR */.$,
 			onBytes,
 		}).finally(() => activity.clear(member.name));
-		say(`${member.name}: etcd ${release.version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
+		say(`${member.name}: etcd ${version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
 	}
-	return { version: release.version, sha256 };
+	return { version, sha256 };
 };
 const installRelease = async (context, host) => {
 	const { layout } = host.site;
@@ -3106,7 +3160,7 @@ const byPeerUrl = (a, b) => (a.member.peerUrl < b.member.peerUrl ? -1 : 1);
 const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)), context.signal);
 const fetchReleases = async (items, context) => {
 	try {
-		await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => context.fileProvider.archiveFor(host.machine, item.version)));
+		await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => fetchRelease(context, host.site, item.version)));
 	}
 	catch (error) {
 		throw (0,apply_context/* withState */.Q2)(error, context.unchangedState);
@@ -3163,7 +3217,7 @@ const prepareHosts = async (items, context) => {
 			// A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
 			// release.
 			const isMissing = isPlanned(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w4)(observed, member).binDir?.exists === false;
-			release = await sendRelease(context, host, isMissing);
+			release = await sendRelease(context, host, { isMissing });
 		});
 		const installsCertificates = isPlanned(host, 'place-certificates');
 		// The upload needs the network and key generation needs the CPU, so both run alongside the setup.
@@ -4958,8 +5012,6 @@ const rateSandbox = async (site) => {
 	return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown';
 };
 
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 ;// CONCATENATED MODULE: ./src/apply/stages/new-layout.ts
@@ -7305,8 +7357,6 @@ var drop_in = __webpack_require__(2674);
 var foreign_start = __webpack_require__(55640);
 // EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
-var releases_release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
 var upgrade_rules = __webpack_require__(77559);
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
@@ -13567,4 +13617,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ed6be69e97d1a2546a24768bb20997c723e99a68cd1b11142f1577873639d507') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '931690770cbf26b17c61aa0317ed28335b62bbb68d7c78f413d9775351218fdb') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ed6be69e97d1a2546a24768bb20997c723e99a68cd1b11142f1577873639d507') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '931690770cbf26b17c61aa0317ed28335b62bbb68d7c78f413d9775351218fdb') throw new Error('etcd-deploy was updated during this run; run it again');

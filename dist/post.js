@@ -4675,7 +4675,7 @@ const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) 
 			`it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`);
 	}
 	else if (sha256 !== expected.sha256) {
-		throw digestFailure(path, sha256, expected);
+		throw staleDigestFailure(sha256, release, arch) ?? digestFailure(path, sha256, expected);
 	}
 	return { path, sha256, origin: 'archive' };
 };
@@ -4726,7 +4726,7 @@ const obtainFromMirror = async (options) => {
 		});
 		if (sha256 !== expected.sha256) {
 			const problem = await whyNotArchive(partial);
-			throw digestFailure(publicUrl(url), sha256, expected, problem);
+			throw (staleDigestFailure(sha256, release, arch) ?? digestFailure(publicUrl(url), sha256, expected, problem));
 		}
 		return { path: await keep(sha256, fileName), sha256, origin: 'download' };
 	});
@@ -4769,6 +4769,13 @@ const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
 		`To be sure, set archive-sha256${pinnedVersion === undefined ? '' : `, or use etcd ${pinnedVersion}, whose checksum is known`}.`);
 	return { sha256, source: address };
 };
+const staleDigestFailure = (sha256, { version }, arch) => sha256 === pinnedDigest(version, arch)
+	? new Failure({
+		what: `archive-sha256 is not the checksum of etcd ${version} for ${arch}`,
+		why: 'the archive is the published one, so that checksum may belong to another release',
+		next: 'remove archive-sha256, or write its release before the checksum: X.Y.Z DIGEST',
+	})
+	: undefined;
 const digestFailure = (what, sha256, expected, why) => new Failure({
 	what: `${what} failed checksum verification`,
 	why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,

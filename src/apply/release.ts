@@ -3,11 +3,20 @@ import { toolPath } from '../cluster/paths.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { parseExecStart } from '../etcd/unit/parse-unit.js'
 import { ensureDirectories } from '../host/files.js'
-import { activateRelease, isReleaseInstalled, releasePath, uploadArchive } from '../host/release.js'
+import {
+  activateRelease,
+  copyRelease,
+  isReleaseInstalled,
+  releasePath,
+  uploadArchive,
+} from '../host/release.js'
+import type { Site } from '../host/site.js'
 import { MARKER_DIR } from '../host/temporary.js'
 import type { PlannedUnit } from '../plan/plan.js'
+import { hostOf } from '../plan/state/hosts.js'
 import { formatByteProgress } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
+import { findReleaseOnHost, type ReleaseRequest } from './release-on-host.js'
 
 /** A release in the store of a host. */
 export interface StoredRelease {
@@ -26,6 +35,16 @@ export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?:
 export const flagsToTry = ({ text, flags }: PlannedUnit): readonly string[] =>
   flags?.map(({ name, value }) => `--${name}=${value}`) ?? (parseExecStart(text) ?? []).slice(1)
 
+/** Verifies that a host has a release, or else fetches its archive to the runner. Throws Failure. */
+export const fetchRelease = async (
+  request: ReleaseRequest & Pick<ApplyContext, 'fileProvider'>,
+  site: Site,
+  version: string,
+): Promise<void> => {
+  if (await findReleaseOnHost(request, site, version)) return
+  await request.fileProvider.archiveFor(hostOf(request.observed, { name: site.member }).machine, version)
+}
+
 /** An upload slower than this counts as stalled. */
 const MIN_UPLOAD_BYTES_PER_S = 50_000
 
@@ -36,19 +55,26 @@ const MIN_UPLOAD_BYTES_PER_S = 50_000
 export const sendRelease = async (
   context: ApplyContext,
   host: HostContext,
-  isMissing = false,
+  { isMissing = false, version = context.desired.release.version } = {},
 ): Promise<StoredRelease> => {
-  const [{ desired, fileProvider, say, debug, activity }, { member, machine, site }] = [context, host]
-  const [{ layout }, { release }] = [site, desired]
-  const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, release.version)
-  const location = { binDir: layout.binDir, version: release.version, sha256 }
+  const [{ fileProvider, say, debug, activity }, { member, machine, site }] = [context, host]
+  const { layout } = site
+  const onHost = await findReleaseOnHost(context, site, version)
+  if (onHost) {
+    const { etcd } = onHost
+    const sha256 = etcd === undefined ? undefined : await copyRelease(site, { ...onHost, etcd }, 'copy')
+    say(`${member.name}: using etcd ${version} from ${etcd ?? releasePath(onHost)}`)
+    return { version, sha256: sha256 ?? onHost.sha256 }
+  }
+  const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, version)
+  const location = { binDir: layout.binDir, version, sha256 }
   if (!isMissing && (await isReleaseInstalled(site, location)))
-    debug(`${member.name}: etcd ${release.version} is already installed`)
+    debug(`${member.name}: etcd ${version} is already installed`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_BYTES_PER_S)
     const onBytes = (bytes: number): void =>
       activity.set(
-        `sending etcd ${release.version} to ${member.name}: ${formatByteProgress(bytes, size)}`,
+        `sending etcd ${version} to ${member.name}: ${formatByteProgress(bytes, size)}`,
         member.name,
       )
     onBytes(0)
@@ -64,9 +90,9 @@ export const sendRelease = async (
       markerDir: MARKER_DIR,
       onBytes,
     }).finally(() => activity.clear(member.name))
-    say(`${member.name}: etcd ${release.version} sent, ${formatByteProgress(size, size)}`)
+    say(`${member.name}: etcd ${version} sent, ${formatByteProgress(size, size)}`)
   }
-  return { version: release.version, sha256 }
+  return { version, sha256 }
 }
 
 /**

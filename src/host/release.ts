@@ -73,6 +73,53 @@ export const isReleaseInstalled = async (
 }
 
 /**
+ * Lists the releases on a host that are unchanged since they were verified. Each `sha256` has only the digits
+ * in the name of its directory. The etcd of `version` is also hashed, if its digest was recorded.
+ */
+export const listKeptReleases = async (
+  session: HostSession,
+  { binDir, version }: Omit<ReleaseLocation, 'sha256'>,
+): Promise<readonly ReleaseLocation[]> => {
+  const { stdout } = await runScript(session, {
+    label: `look for a kept etcd ${version}`,
+    script: sh['kept-releases'],
+    args: [`${binDir}/${RELEASE_STORE}`, version],
+    timeoutMs: 60_000,
+  })
+  return [...stdout.matchAll(/^v([\d.]+)-([0-9a-f]{12})$/gm)].map(([, kept = '', sha256 = '']) => ({
+    binDir,
+    version: kept,
+    sha256,
+  }))
+}
+
+/**
+ * Copies another tool's `etcd`, with the etcdctl and etcdutl beside it, into the release store. Returns the
+ * digest of that etcd, or undefined if the binaries cannot serve as this release. `check` changes nothing.
+ */
+export const copyRelease = async (
+  session: HostSession,
+  { binDir, version, etcd }: Omit<ReleaseLocation, 'sha256'> & { readonly etcd: string },
+  mode: 'check' | 'copy',
+): Promise<string | undefined> => {
+  const command = {
+    label: `${mode} etcd ${version} of the host`,
+    script: sh['copy-release'],
+    args: [`${binDir}/${RELEASE_STORE}`, version, etcd, mode],
+    timeoutMs: 120_000,
+  }
+  const { stdout } = await (mode === 'check'
+    ? session.run(command)
+    : runScript(session, {
+        ...command,
+        what: `cannot install etcd ${version}`,
+        state: 'the release that was there is untouched',
+        failures: { 21: { why: `${etcd} has changed during this run`, ...RETRY } },
+      }))
+  return /^[0-9a-f]{64}$/m.exec(stdout)?.[0]
+}
+
+/**
  * Uploads a release archive and unpacks it below `bin-dir`. The directory gets its final name only after the
  * host has checked the digest, and that etcd runs and has the right version. Removes leftovers of failed
  * uploads, and does not touch the running release. Throws Failure; the host then has what it had before.

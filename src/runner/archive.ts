@@ -200,7 +200,7 @@ const verifyLocalArchive = async ({
         `it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`,
     )
   } else if (sha256 !== expected.sha256) {
-    throw digestFailure(path, sha256, expected)
+    throw staleDigestFailure(sha256, release, arch) ?? digestFailure(path, sha256, expected)
   }
   return { path, sha256, origin: 'archive' }
 }
@@ -257,7 +257,9 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
     })
     if (sha256 !== expected.sha256) {
       const problem = await whyNotArchive(partial)
-      throw digestFailure(publicUrl(url), sha256, expected, problem)
+      throw (
+        staleDigestFailure(sha256, release, arch) ?? digestFailure(publicUrl(url), sha256, expected, problem)
+      )
     }
     return { path: await keep(sha256, fileName), sha256, origin: 'download' as const }
   })
@@ -314,6 +316,16 @@ const fetchMirrorDigest = async ({
   )
   return { sha256, source: address }
 }
+
+/** If the archive is the published one, the input is wrong. It is usually left from another release. */
+const staleDigestFailure = (sha256: string, { version }: DesiredRelease, arch: Arch): Failure | undefined =>
+  sha256 === pinnedDigest(version, arch)
+    ? new Failure({
+        what: `archive-sha256 is not the checksum of etcd ${version} for ${arch}`,
+        why: 'the archive is the published one, so that checksum may belong to another release',
+        next: 'remove archive-sha256, or write its release before the checksum: X.Y.Z DIGEST',
+      })
+    : undefined
 
 const digestFailure = (what: string, sha256: string, expected: ExpectedDigest, why?: string): Failure =>
   new Failure({

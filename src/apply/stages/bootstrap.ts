@@ -32,7 +32,7 @@ import {
 import { type DiskCheck, startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { filesReadAtStart } from '../record-loaded.js'
-import { sendRelease, type StoredRelease } from '../release.js'
+import { fetchRelease, sendRelease, type StoredRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
 /**
@@ -79,16 +79,14 @@ export const removeBootstrapMarkers = (
     context.signal,
   )
 
-/** Downloads and checks every archive of the plan on the runner, and changes no host. Throws Failure. */
+/** Downloads and checks every release that a host lacks, and changes no host. Throws Failure. */
 export const fetchReleases = async (
   items: readonly StageItems['fetch'][],
   context: ApplyContext,
 ): Promise<void> => {
   try {
     await Promise.all(
-      itemsWithHosts(context, items).map(({ item, host }) =>
-        context.fileProvider.archiveFor(host.machine, item.version),
-      ),
+      itemsWithHosts(context, items).map(({ item, host }) => fetchRelease(context, host.site, item.version)),
     )
   } catch (error) {
     throw withState(error, context.unchangedState)
@@ -163,7 +161,7 @@ export const prepareHosts = async (
       // A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
       // release.
       const isMissing = isPlanned(host, 'note-bootstrap') && hostOf(observed, member).binDir?.exists === false
-      release = await sendRelease(context, host, isMissing)
+      release = await sendRelease(context, host, { isMissing })
     })
     const installsCertificates = isPlanned(host, 'place-certificates')
     // The upload needs the network and key generation needs the CPU, so both run alongside the setup.

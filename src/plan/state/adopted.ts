@@ -14,6 +14,10 @@ export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 
 export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
 
+/** Returns the path of the etcd that another tool has installed, if it is this release. */
+export const otherToolsBinary = ({ adopted }: HostObserved, version: string): string | undefined =>
+  adopted?.program.version === version ? adopted.program.path : undefined
+
 /** Without `Type=notify`, systemd reports a service as active while etcd still loads its database. */
 export const isActiveBeforeServing = (host: HostObserved): boolean =>
   isAdopted(host) &&

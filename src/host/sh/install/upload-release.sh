@@ -13,6 +13,7 @@
 . lib/sha256.sh
 . lib/unprivileged.sh
 . lib/unsupported-arch.sh
+. lib/write-manifest.sh
 
 releases_dir=$1 release_dir=$2 digest=$3 size=$4 version=$5 records_digest=$6 work_dir=$7 marker_dir=$8
 fail() { echo "$2" >&2; exit "$1"; }
@@ -21,17 +22,6 @@ trap 'durable_remove -r "$work_dir" && unmark_directory "$releases_dir"' EXIT
 trap 'exit 143' HUP INT TERM
 # Ignore SIGPIPE, so that a closed SSH connection does not kill the script before it cleans up.
 trap '' PIPE
-
-# Writes a release's manifest: the digest, version, size and ctime of each binary. This must come last,
-# because any later change to a file alters its ctime.
-write_manifest() {
-  for name in etcd etcdctl etcdutl; do
-    [ -f "$1/$name" ] || continue
-    sum=-
-    [ "$name,$records_digest" != etcd,yes ] || sum=$(sha256 <"$1/$name") || return 1
-    printf '%s %s %s %s\n' "$name" "${sum%% *}" "$version" "$(stat -c '%s %.9Z' -- "$1/$name")" || return 1
-  done >"$work_dir/manifest" && sync_paths "$work_dir/manifest" "$1"/* && durable_rename "$work_dir/manifest" "$1/.manifest"
-}
 
 umask 022
 # Create a missing bin-dir with the same mode as directories.sh, which may run concurrently.
