@@ -11697,7 +11697,8 @@ const memberRule = (rule) => ({
 const uncheckedPart = ({ kind, subject }, missing, { members = [], where = '' } = {}) => {
 	const reason = `${where}${missing.reason}`;
 	const unexpected = missing.isUnexpected && { unexpected: { members, reason: missing.reason } };
-	return { kind, text: `${subject} (${reason})`, subject, reason, ...unexpected };
+	const names = members.length > 0 && { members: members.map(({ name }) => name) };
+	return { kind, text: `${subject} (${reason})`, subject, reason, ...names, ...unexpected };
 };
 const uncheckedMembers = (rule, all, readings) => {
 	const unread = readings.flatMap((one, at) => (one?.ok === false ? { member: all[at], missing: one } : []));
@@ -12789,8 +12790,9 @@ const ALARM_PREFIX = 'Active Alarm';
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ RENEWAL_DUE_DAYS; },
-/* harmony export */   r: function() { return /* binding */ clusterStatus; }
+/* harmony export */   kd: function() { return /* binding */ RENEWAL_DUE_DAYS; },
+/* harmony export */   r_: function() { return /* binding */ clusterStatus; },
+/* harmony export */   vO: function() { return /* binding */ healthLabel; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
@@ -33320,8 +33322,10 @@ var endpoint_change = __webpack_require__(80658);
 var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/health/metrics-port.ts
 var metrics_port = __webpack_require__(78059);
+// EXTERNAL MODULE: ./src/health/status.ts
+var health_status = __webpack_require__(84630);
 // EXTERNAL MODULE: ./src/health/verdict.ts
-var health_verdict = __webpack_require__(10415);
+var verdict = __webpack_require__(10415);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/plan.ts
@@ -33451,6 +33455,7 @@ var plan_steps = __webpack_require__(20973);
 
 
 
+
 const planLines = (plan, context) => plan.kind === 'blocked'
 	? blockedPlanLines(plan)
 	: [plan.summary, ...overviewLines(plan, context), ...planDetailLines(plan)];
@@ -33476,7 +33481,7 @@ const planDetailLines = (plan) => plan.steps === undefined
 		...singleStepLines(step).map((line) => `   ${line}`),
 	]);
 const singleStepLines = (step) => [
-	...(0,plan_steps/* describeImpact */.an)(step).map(overviewLine),
+	...(0,overview/* impactOfStep */.Wu)(step).map(overviewLine),
 	...stepLines(step),
 ];
 const stageLinesForLog = ({ stages }) => {
@@ -33498,8 +33503,20 @@ const verdictLines = (verdict, from) => [
 	...healthLines(verdict, from),
 	...verdict.problems.map(({ text }) => `problem: ${text}`),
 	...(verdict.notes ?? []).map((note) => `note: ${note}`),
-	...(0,health_verdict/* uncheckedItems */.Xj)(verdict).map((text) => `not checked: ${text}`),
+	...briefUncheckedItems(verdict).map((text) => `not checked: ${text}`),
 ];
+const briefUncheckedItems = ({ endpoints, unchecked = [] }) => {
+	const down = endpoints
+		.filter((one) => (0,health_status/* healthLabel */.vO)(one) === 'down')
+		.map(({ name, endpoint }) => name || endpoint);
+	const ofDown = unchecked.filter(({ members }) => members?.every((name) => down.includes(name)));
+	if (ofDown.length < 2)
+		return (0,verdict/* uncheckedItems */.Xj)({ unchecked });
+	return [
+		`${(0,src_text/* count */.U9)(ofDown.length, 'rule')} on ${down.join(', ')}, which ${down.length === 1 ? 'is' : 'are'} down`,
+		...(0,verdict/* uncheckedItems */.Xj)({ unchecked: unchecked.filter((item) => !ofDown.includes(item)) }),
+	];
+};
 const healthLines = ({ endpoints }, from) => {
 	const [success, failure] = from === 'metrics'
 		? ['served a read', 'failed to serve a read']
@@ -33893,7 +33910,7 @@ const memberSamples = (outcome) => {
 		return (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(outcome.operation).operation)
 			? targets.map(({ name, endpoint }) => ({ labels: { member: name, endpoint } }))
 			: [];
-	const statuses = (0,health_status/* clusterStatus */.r)(verdict, statusDetails ?? { from: 'hosts', members: [] }).members;
+	const statuses = (0,health_status/* clusterStatus */.r_)(verdict, statusDetails ?? { from: 'hosts', members: [] }).members;
 	return verdict.endpoints.map((health, index) => {
 		// Without root, the verdict has the URL of the metrics port instead of the client URL.
 		const { endpoint } = (statusDetails?.from === 'metrics' && targets[index]) || health;
@@ -34077,6 +34094,7 @@ const endpointFields = (health) => ({
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   u8: function() { return /* binding */ effectsOnClients; },
+  Wu: function() { return /* binding */ impactOfStep; },
   TP: function() { return /* binding */ planOverview; },
   uu: function() { return /* binding */ stepsToShow; },
   bJ: function() { return /* binding */ wayBackItems; }
@@ -34178,6 +34196,7 @@ const planOverview = (plan, context) => [
 	...versionItems(plan),
 	...(context === undefined ? [] : outlookItems(plan, context)),
 	...unfinishedItems(plan),
+	...overviewItem('Before the stage', preparationOfStage(plan)),
 	...overviewItem('Left for a later run (stop-after)', plan.remaining?.length ? [plan.remaining.join(', ')] : []),
 	...wayBackItems(plan),
 	...(plan.steps === undefined ? (0,plan_steps/* describeImpact */.an)(plan) : impactOfAllSteps(plan)),
@@ -34216,6 +34235,7 @@ const stepsToShow = (plan) => (0,plan_plan/* stepsIn */.FZ)(plan).map(({ notes =
 		notes: notes.filter((note) => !shownNotes.includes((0,message/* renderMessage */.e4)(note))),
 	};
 });
+const impactOfStep = (step) => (0,plan_steps/* describeImpact */.an)({ ...step, quorum: undefined });
 const overviewItem = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
 const hasStage = (plan, ...kinds) => (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), ...kinds).length > 0;
 const versionItems = (plan) => {
@@ -34245,6 +34265,14 @@ const outlookItems = (plan, context) => {
 		...overviewItem('Cluster now', observed && (0,plan_kind/* planKind */.yM)(plan) !== 'bootstrap' ? [(0,outlook/* describeHealth */.gw)(observed)] : []),
 		...overviewItem('Estimated duration', (0,findings/* when */.z)(plan.stages.length > 0, `${(0,outlook/* describeDuration */.MB)(plan, context)}${hasHooks ? ', plus the hooks' : ''}`)),
 	];
+};
+const preparationOfStage = (plan) => {
+	const steps = (0,plan_plan/* stepsIn */.FZ)(plan);
+	const { upgrade } = steps.find(({ rollout }) => rollout) ?? {};
+	const patch = steps.find((step) => step.upgrade && !step.rollout)?.upgrade;
+	return upgrade && patch
+		? [`all members get ${patch.to}, because they cannot go to ${upgrade.to} directly`]
+		: [];
 };
 const pointsOfNoReturn = (plan) => (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(plan)).map(point_of_no_return/* describeCompletedUpgrade */.Ft);
 const irreversibleChanges = (plan) => {
@@ -35113,7 +35141,7 @@ const restoreSection = ({ restored, startedAt }) => {
 
 
 
-const statusOfOutcome = ({ verdict, statusDetails }) => verdict && statusDetails && (0,_health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterStatus */ .r)(verdict, statusDetails);
+const statusOfOutcome = ({ verdict, statusDetails }) => verdict && statusDetails && (0,_health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterStatus */ .r_)(verdict, statusDetails);
 const statusLines = (outcome) => {
 	const status = statusOfOutcome(outcome);
 	if (status === undefined)
@@ -35177,7 +35205,7 @@ const certificateCell = ({ hasCertificate, certificateDaysLeft: days }) => {
 		return UNKNOWN;
 	if (days < 0)
 		return { text: 'expired', tone: 'bad' };
-	return { text: `${days} d`, ...(days < _health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .RENEWAL_DUE_DAYS */ .k && { tone: 'warning' }) };
+	return { text: `${days} d`, ...(days < _health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .RENEWAL_DUE_DAYS */ .kd && { tone: 'warning' }) };
 };
 const memberLines = (members) => {
 	const heading = COLUMNS.map(({ title }) => ({ text: title, tone: 'strong' }));
@@ -35587,7 +35615,7 @@ const allStepDetails = (plan) => (0,overview/* stepsToShow */.uu)(plan).flatMap(
 		? []
 		: [
 			(0,markdown/* block */.om)(`#### Step ${index + 1}: ${(0,markdown/* escapeMarkdown */.FV)(step.summary)}`),
-			...overviewList((0,plan_steps/* describeImpact */.an)(step)),
+			...overviewList((0,overview/* impactOfStep */.Wu)(step)),
 		]),
 	...stepDetails(step),
 ]);
@@ -45560,4 +45588,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '931690770cbf26b17c61aa0317ed28335b62bbb68d7c78f413d9775351218fdb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -191,7 +191,7 @@ const evaluateCluster = ({ name, wave, problem }, reports, now) => {
 		...(0,findings/* when */.z)(health === undefined && reports.length > 0, 'no run has checked its health'),
 		...(0,findings/* when */.z)(drift === 'changes', `deploy would change it: ${lastDeploy?.plan?.summary}`),
 		...(0,findings/* when */.z)((versions?.length ?? 0) > 1, 'its members run different releases'),
-		...(days !== undefined && days >= 0 && days < health_status/* RENEWAL_DUE_DAYS */.k
+		...(days !== undefined && days >= 0 && days < health_status/* RENEWAL_DUE_DAYS */.kd
 			? [`a certificate expires in ${(0,src_text/* count */.U9)(days, 'day')}`]
 			: []),
 		...(0,findings/* when */.z)(backup === 'none', 'there is no snapshot on its hosts'),
@@ -1040,4 +1040,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '931690770cbf26b17c61aa0317ed28335b62bbb68d7c78f413d9775351218fdb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');

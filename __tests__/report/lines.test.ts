@@ -28,6 +28,16 @@ describe('the log of a health check', () => {
       'problem: no leader is agreed on',
     ])
   })
+
+  it('has one line for all rules that could not read a member that is down', () => {
+    const down = unhealthyEndpoint(2, 'connection refused')
+    const item = (text: string, ...members: string[]) => ({ kind: text, text, members })
+    const unchecked = [item('clocks', down.name), item('disks', down.name), item('settings', down.name, 'm1')]
+    expect(verdictLines(verdict({ endpoints: [endpoint(1), down], unchecked })).slice(2)).toEqual([
+      `not checked: 2 rules on ${down.name}, which is down`,
+      'not checked: settings',
+    ])
+  })
 })
 
 describe('the log of a plan', () => {

@@ -101,6 +101,7 @@ describe('the overview of a plan', () => {
     const answers = answersOf(planned(old, { stopAfter: 'all-but-one' }).plan)
     expect(answers).toMatchObject({
       'Left for a later run (stop-after)': three,
+      'Before the stage': 'all members get 3.5.37, because they cannot go to 3.6.14 directly',
       'To go back': 'deploy version 3.5.37 without stop-after',
     })
     expect(Object.keys(answers).join()).not.toMatch(/Cannot be undone|Cluster version/)

@@ -117,7 +117,8 @@ export const uncheckedPart = (
 ): UncheckedPart => {
   const reason = `${where}${missing.reason}`
   const unexpected = missing.isUnexpected && { unexpected: { members, reason: missing.reason } }
-  return { kind, text: `${subject} (${reason})`, subject, reason, ...unexpected }
+  const names = members.length > 0 && { members: members.map(({ name }) => name) }
+  return { kind, text: `${subject} (${reason})`, subject, reason, ...names, ...unexpected }
 }
 
 /** Returns one item for each reason why members lack a reading. `readings` are in the order of `all`. */

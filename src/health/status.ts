@@ -131,7 +131,7 @@ const quotaOrNull = (bytes: number | undefined): number | null =>
   bytes === undefined ? null : Math.max(0, bytes)
 
 /** Returns null if the run could not reach the endpoint, or was denied access to it. */
-const healthLabel = ({
+export const healthLabel = ({
   healthy,
   down,
   error,

@@ -66,6 +66,8 @@ export interface Unchecked {
   /** The two parts of `text`, so that items with the same reason can share a line. */
   readonly subject?: string
   readonly reason?: string
+  /** The members that lack the reading; absent if it is one of the whole cluster. */
+  readonly members?: readonly string[]
   /** A read has failed that should work. */
   readonly isUnexpected?: true
 }

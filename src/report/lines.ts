@@ -4,6 +4,7 @@ import { describeEndpointChange } from '../cluster/endpoint-change.js'
 import { isLockedOut } from '../cluster/status/answers.js'
 import { isPortInaccessible } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/readings.js'
+import { healthLabel } from '../health/status.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
 import { when } from '../plan/findings.js'
 import { type BlockedPlan, describeRemaining, type ShownPlan } from '../plan/plan.js'
@@ -14,12 +15,11 @@ import { diagnosisHeadline } from './diagnosis.js'
 import type { CommandFor } from './next-run.js'
 import type { CommitLatency, Outcome, SnapshotTaken } from './outcome.js'
 import type { PlanContext } from './outlook.js'
-import { effectsOnClients, planOverview, stepsToShow } from './overview.js'
+import { effectsOnClients, impactOfStep, planOverview, stepsToShow } from './overview.js'
 import { undoOrDeleteLines, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
   allMemberNames,
   type OverviewItem,
-  describeImpact,
   foldHousekeeping,
   mergeFileChanges,
   mergeSentences,
@@ -72,7 +72,7 @@ export const planDetailLines = (plan: ShownReadyPlan): readonly string[] =>
 
 /** Renders one of several steps. The overview of the whole run has everything else. */
 export const singleStepLines = (step: ShownReadyPlan): readonly string[] => [
-  ...describeImpact(step).map(overviewLine),
+  ...impactOfStep(step).map(overviewLine),
   ...stepLines(step),
 ]
 
@@ -98,8 +98,21 @@ export const verdictLines = (verdict: HealthVerdict, from?: SignalSource): reado
   ...healthLines(verdict, from),
   ...verdict.problems.map(({ text }) => `problem: ${text}`),
   ...(verdict.notes ?? []).map((note) => `note: ${note}`),
-  ...uncheckedItems(verdict).map((text) => `not checked: ${text}`),
+  ...briefUncheckedItems(verdict).map((text) => `not checked: ${text}`),
 ]
+
+/** Most rules cannot read a member that is down. The summary page and the report list them all. */
+const briefUncheckedItems = ({ endpoints, unchecked = [] }: HealthVerdict): readonly string[] => {
+  const down = endpoints
+    .filter((one) => healthLabel(one) === 'down')
+    .map(({ name, endpoint }) => name || endpoint)
+  const ofDown = unchecked.filter(({ members }) => members?.every((name) => down.includes(name)))
+  if (ofDown.length < 2) return uncheckedItems({ unchecked })
+  return [
+    `${count(ofDown.length, 'rule')} on ${down.join(', ')}, which ${down.length === 1 ? 'is' : 'are'} down`,
+    ...uncheckedItems({ unchecked: unchecked.filter((item) => !ofDown.includes(item)) }),
+  ]
+}
 
 /** Returns a line for each endpoint, in etcdctl's wording unless only the metrics port was queried. */
 export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): string[] => {

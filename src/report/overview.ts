@@ -24,6 +24,7 @@ export const planOverview = (plan: ShownReadyPlan, context?: PlanContext): reado
   ...versionItems(plan),
   ...(context === undefined ? [] : outlookItems(plan, context)),
   ...unfinishedItems(plan),
+  ...overviewItem('Before the stage', preparationOfStage(plan)),
   ...overviewItem(
     'Left for a later run (stop-after)',
     plan.remaining?.length ? [plan.remaining.join(', ')] : [],
@@ -84,6 +85,10 @@ export const stepsToShow = (plan: ShownReadyPlan): readonly ShownReadyPlan[] =>
     }
   })
 
+/** The overview has the quorum of all steps. */
+export const impactOfStep = (step: ShownReadyPlan): readonly OverviewItem[] =>
+  describeImpact({ ...step, quorum: undefined })
+
 const overviewItem = (about: string, clauses: readonly string[]): readonly OverviewItem[] =>
   clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }]
 
@@ -128,6 +133,16 @@ const outlookItems = (plan: ShownReadyPlan, context: PlanContext): readonly Over
       when(plan.stages.length > 0, `${describeDuration(plan, context)}${hasHooks ? ', plus the hooks' : ''}`),
     ),
   ]
+}
+
+/** Explains why a run with `stop-after` restarts every member. */
+const preparationOfStage = (plan: ShownReadyPlan): readonly string[] => {
+  const steps = stepsIn(plan)
+  const { upgrade } = steps.find(({ rollout }) => rollout) ?? {}
+  const patch = steps.find((step) => step.upgrade && !step.rollout)?.upgrade
+  return upgrade && patch
+    ? [`all members get ${patch.to}, because they cannot go to ${upgrade.to} directly`]
+    : []
 }
 
 export const pointsOfNoReturn = (plan: ShownReadyPlan): readonly string[] =>

@@ -6,7 +6,7 @@ import { planSummary } from '../lines.js'
 import { codeBlock, escapeMarkdown, list, table, block, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 import type { PlanContext } from '../outlook.js'
-import { effectsOnClients, planOverview, stepsToShow } from '../overview.js'
+import { effectsOnClients, impactOfStep, planOverview, stepsToShow } from '../overview.js'
 import {
   type OverviewItem,
   foldHousekeeping,
@@ -14,7 +14,6 @@ import {
   mergeFileChanges,
   type ShownFile,
   obstaclesOf,
-  describeImpact,
   type ShownReadyPlan,
   mergeSentences,
   stageLines,
@@ -83,7 +82,7 @@ const allStepDetails = (plan: ShownReadyPlan): readonly Piece[] =>
       ? []
       : [
           block(`#### Step ${index + 1}: ${escapeMarkdown(step.summary)}`),
-          ...overviewList(describeImpact(step)),
+          ...overviewList(impactOfStep(step)),
         ]),
     ...stepDetails(step),
   ])
