@@ -178,16 +178,6 @@ const NESTED_LITERAL = {
 
 const restrictSyntax = (...more) => ({ 'no-restricted-syntax': ['error', NESTED_LITERAL, ...more] })
 
-const LAYOUT = '/^(layout|adoptedLayouts|explicitLayout)$/'
-
-/** The ways to the layout in `Desired`, which is right for only some members of another tool's cluster. */
-const CLUSTER_LAYOUT = [
-  `MemberExpression[property.name=${LAYOUT}]:matches([object.name=/^(desired|target)$/], [object.property.name=/^(desired|target)$/])`,
-  `:matches(VariableDeclarator[init.name='desired'], VariableDeclarator[init.property.name='desired'], Property[key.name='desired']) > ObjectPattern > Property[key.name=${LAYOUT}]`,
-  `ObjectPattern[typeAnnotation.typeAnnotation.typeName.name=/^(Desired|Target)$/] > Property[key.name=${LAYOUT}]`,
-  'ImportSpecifier[imported.name=/^(layoutOf|desiredFor)$/]',
-].map((selector) => ({ selector, message: "Take the layout from the member's Site." }))
-
 /** Words that mean nothing at a terminal. Text without a space is a name or a path, and not a message. */
 const CI_WORDS = String.raw`/^(?=.* ).*\b(?:jobs?|workflows?|runners?|pipelines?|(?:the|a) secret(?! key))\b/is`
 
@@ -223,19 +213,14 @@ export default tseslint.config(
     },
   },
   { files: ['src/**/*.ts'], rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE) },
-  {
-    files: ['src/{apply,host,observe,report,run}/**/*.ts'],
-    ignores: ['src/run/locate/**'],
-    rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE, ...CLUSTER_LAYOUT),
-  },
   // These write workflows, or run only on GitHub.
   {
     files: ['src/init/**/*.ts', 'src/ci/rerun.ts', 'src/forge/*.ts'],
-    rules: restrictSyntax(HANDWRITTEN_COMMAND, ...CLUSTER_LAYOUT),
+    rules: restrictSyntax(HANDWRITTEN_COMMAND),
   },
   // These build scripts to run, not advice.
   { files: ['src/ssh/shell.ts'], rules: restrictSyntax(CI_WORDS_IN_MESSAGE) },
-  { files: ['src/init/workflow-steps.ts'], rules: restrictSyntax(...CLUSTER_LAYOUT) },
+  { files: ['src/init/workflow-steps.ts'], rules: restrictSyntax() },
   {
     // Text of hosts goes through these patterns: none may take more time than in proportion to it. What these rules do not see,
     // __tests__/slow/growth.test.ts does.

@@ -171,7 +171,7 @@ it('the plan that --all makes before a deploy needs the inputs of the deploy, bu
       args: ['plan'],
       env: { CI: 'true', [PLANNED_OPERATION_VARIABLE]: 'deploy', ...asVariables(texts) },
     })
-  expect((await plan({})).runs).toMatchObject([{ inputs: { desired: { mode: 'plan' } } }])
+  expect((await plan({})).runs).toMatchObject([{ desired: { mode: 'plan' } }])
   expect((await plan({ 'ca-key': '' })).runs[0]?.inputs.missingKey).toBeDefined()
 })
 
@@ -246,7 +246,7 @@ describe('expect-plan: pull-request', () => {
     const { github, run } = await startApproved()
     github.isProtected = false
     const { runs, log } = await run()
-    expect(runs, log).toMatchObject([{ inputs: { desired: { mode: 'do', expectPlan: DIGEST } } }])
+    expect(runs, log).toMatchObject([{ desired: { mode: 'do', expectPlan: DIGEST } }])
     expect(log).toContain('::warning::The branch main requires no review')
   })
 

@@ -2420,6 +2420,8 @@ const resumeDependentsAfterStages = async (stages, context) => {
 	});
 };
 
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
@@ -2464,6 +2466,7 @@ var risks = __webpack_require__(49689);
 
 
 
+
 const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
 const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
 const isInNextStage = (plan, name) => plan.rollout ? isHeldBack(plan, name) : plan.remaining?.includes(name) === false;
@@ -2477,7 +2480,9 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 	const restarting = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const { cluster } = observed;
 	// Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-	const newAddresses = cluster === undefined ? (0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+	const newAddresses = cluster === undefined
+		? (0,start_at_new_address/* stoppedMembersToMove */.j)((0,request/* withLayouts */.E)(desired), observed)
+		: (0,moved_members/* findMovedMembers */.Qh)((0,request/* withLayouts */.E)(desired), observed);
 	const addressChange = ({ name }) => {
 		const move = newAddresses.find(({ member }) => member.name === name);
 		if (move === undefined || !restarting.includes(name))
@@ -2496,9 +2501,9 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			name: member.name,
 			isVoter: isVoter(observed, member),
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
-			linksFixedByRestart: (0,links/* linksFixedByRestartOf */.Zw)(desired, observed, member),
+			linksFixedByRestart: (0,links/* linksFixedByRestartOf */.Zw)((0,request/* withLayouts */.E)(desired), observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
-			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
+			quotaBytes: (0,flags/* databaseQuota */.Sg)((0,request/* withLayouts */.E)(desired), member.name),
 			needsChange: restarting.includes(member.name),
 			...(isInNextStage(plan, member.name) && { heldBack: true }),
 			unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
@@ -3461,6 +3466,7 @@ const answerInTime = async (pending) => {
 
 
 
+
 const start_POLL_INTERVAL_MS = 200;
 const start_ANSWER_MS = 3000;
 const KEEP_RUNNING = 'the members that were started keep running';
@@ -3492,7 +3498,7 @@ const startStoppedMembers = async (items, context) => {
 const waitUntilServing = async (context, starting, startErrors) => {
 	const { desired, observed, activity, signal, startedAt } = context;
 	// If the cluster already has a quorum, the following stages need every one of these members.
-	const { quorum, waiting: alreadyRunning } = (0,stopped/* quorumShortfall */.nK)(desired, observed, startedAt) ?? {
+	const { quorum, waiting: alreadyRunning } = (0,stopped/* quorumShortfall */.nK)((0,request/* withLayouts */.E)(desired), observed, startedAt) ?? {
 		quorum: starting.length,
 		waiting: 0,
 	};
@@ -3582,6 +3588,7 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
 
 
 
+
 const cancelRestore = async (items, context) => {
 	const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
 		const observed = (0,state_hosts/* hostOf */.w4)(context.observed, host.member);
@@ -3590,7 +3597,7 @@ const cancelRestore = async (items, context) => {
 			...host,
 			site: {
 				...host.site,
-				layout: (0,cancel/* layoutOfRestore */.y)(context.desired, context.observed, observed) ?? host.site.layout,
+				layout: (0,cancel/* layoutOfRestore */.y)((0,request/* withLayouts */.E)(context.desired), context.observed, observed) ?? host.site.layout,
 			},
 			beforeRestore,
 		};
@@ -4384,7 +4391,8 @@ var certificates = __webpack_require__(39175);
 
 
 
-const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w4)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
+
+const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)((0,request/* withLayouts */.E)(desired), (0,state_hosts/* hostOf */.w4)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
 	role,
 	keyPath: key.path,
 	certificatePath: certificate.path,
@@ -6599,6 +6607,7 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 
 
 
+
 const removeFaultyMembers = async (items, context) => {
 	const staying = membersBeforeJoin(context);
 	const statuses = context.observed.cluster?.statuses ?? [];
@@ -6660,7 +6669,7 @@ const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
 	const facts = (0,state_hosts/* hostOf */.w4)(observed, host.member);
 	// A leaving member stays in its old layout when the others move to a new one.
-	const layout = !facts.adopted && (0,current_member/* ourMemberHoldsData */.fm)(facts) ? (0,bootstrap_evidence/* layoutInUnit */.CR)(desired, facts) : host.site.layout;
+	const layout = !facts.adopted && (0,current_member/* ourMemberHoldsData */.fm)(facts) ? (0,bootstrap_evidence/* layoutInUnit */.CR)((0,request/* withLayouts */.E)(desired), facts) : host.site.layout;
 	const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
 	for (const path of paths)
 		say(`${host.member.name}: the data of member ${id} is kept in ${path}`);
@@ -7220,6 +7229,7 @@ const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
 
 
 
+
 const FROZEN_STOP_SECONDS = 10;
 const restartTask = (context, items) => {
 	// A restart needs the same task as a defragmentation, but in the plan's order.
@@ -7240,12 +7250,12 @@ const needsRestartAfterHook = async (context, { member, ifNeeded, edits: planned
 	if (ifNeeded && needsReboot !== 'yes')
 		return false;
 	const obstacles = [
-		...(0,start_obstacles/* restartObstacleFindings */.b)(desired, observed, member, new Date()),
+		...(0,start_obstacles/* restartObstacleFindings */.b)((0,request/* withLayouts */.E)(desired), observed, member, new Date()),
 		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
 	];
 	const desiredMember = desired.members.find(({ name }) => name === member);
 	// The restart also applies manual edits of etcd's settings, which the hook may have made since the plan.
-	const newEdits = (0,edits/* pendingEdits */.t)(desired, observed, desiredMember)
+	const newEdits = (0,edits/* pendingEdits */.t)((0,request/* withLayouts */.E)(desired), observed, desiredMember)
 		.map(({ description }) => description)
 		.filter((description) => !plannedEdits.includes(description));
 	if (obstacles.length === 0 && newEdits.length > 0)
@@ -8385,13 +8395,14 @@ var added_tls = __webpack_require__(38451);
 
 
 
+
 const adoptedFactsOf = ({ observed }, { member }) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,adopted/* isAdopted */.YP)(host))
 		throw new Error(`${member.name} has this action's layout`);
 	return host;
 };
-const issueFirstPair = (context, host) => context.fileProvider.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
+const issueFirstPair = (context, host) => context.fileProvider.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)((0,request/* withLayouts */.E)(context.desired), host.member, adoptedFactsOf(context, host)));
 const placeTlsFiles = (items, context) => {
 	const install = async (host) => {
 		const { site } = host;
@@ -9113,7 +9124,7 @@ const STEPS = {
 };
 const hookStepOf = (kind = 'roll') => STEPS[kind];
 const runMemberHook = async (run, when, member, variables) => {
-	const { beforeMember, afterMember } = run.inputs.desired.roll;
+	const { beforeMember, afterMember } = run.desired.roll;
 	const command = when === 'before' ? beforeMember : afterMember;
 	if (command === '')
 		return false;
@@ -9147,7 +9158,7 @@ const turnVariables = (name, { observed, task, unfinished }) => {
 };
 const runTurnHook = (run, when, member, turn) => runMemberHook(run, when, member, turnVariables(member.name, turn));
 const runRestoreHook = (run, when, member, observed) => {
-	const { operation, release } = run.inputs.desired;
+	const { operation, release } = run.desired;
 	const version = (operation === 'restore' && release.version) || installedVersion(observed, member.name) || '';
 	return runMemberHook(run, when, member, { step: 'restore', version });
 };
@@ -9195,7 +9206,7 @@ const signCertificatesInAdvance = async (run, stages, context) => {
 	});
 };
 const createFileProvider = (run) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	return {
 		// In shared mode every member asks for the same certificate.
 		certificateFor: memoize((member) => (desired.certificates.mode === 'shared' ? '' : member.name), (member) => certificateFor(run, member)),
@@ -9219,7 +9230,7 @@ const memoize = (nameOf, make) => {
 	};
 };
 const certificateFor = (run, member) => {
-	const { members, certificates } = run.inputs.desired;
+	const { members, certificates } = run.desired;
 	const request = (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates });
 	return (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request });
 };
@@ -9510,15 +9521,12 @@ const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000,
 const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 };
 const ETCDCTL_TIMEOUT_MS = 2000;
 const connectWriteProbe = async (run, sites, tls, atOldAddresses) => {
-	const members = [
-		...(0,gateway/* memberSites */.$f)({ members: atOldAddresses }, sites),
-		...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites),
-	];
+	const members = [...(0,gateway/* memberSites */.$f)({ members: atOldAddresses }, sites), ...(0,gateway/* memberSites */.$f)(run.desired, sites)];
 	if (members.length === 0)
 		return undefined;
-	const first = (0,flags/* gatewayIsOff */.Im)(run.inputs.desired)
+	const first = (0,flags/* gatewayIsOff */.Im)(run.desired)
 		? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
-		: await startGatewayProbe(members, tls, writeProbeInterval(run.inputs.desired));
+		: await startGatewayProbe(members, tls, writeProbeInterval(run.desired));
 	if (first.kind !== 'unusable')
 		return probeOrReason(first);
 	run.ci.info(`The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`);
@@ -9571,7 +9579,7 @@ const phaseOfGap = (gap, spans) => {
 	return span && { member: span.member, phase: span.phase };
 };
 const startRolloutProbe = async (run, { clusterId, membersNearQuota = [] }, { sites, tls, atOldAddresses, isEarly }) => {
-	if (!run.inputs.desired.roll.canary || clusterId === '')
+	if (!run.desired.roll.canary || clusterId === '')
 		return undefined;
 	const probeOrReason = membersNearQuota.length === 0
 		? await connectWriteProbe(run, sites, tls, atOldAddresses)
@@ -9613,7 +9621,7 @@ const startRolloutProbe = async (run, { clusterId, membersNearQuota = [] }, { si
 		},
 	};
 };
-const recordWriteGap = ({ ci, inputs, progress }, gap) => {
+const recordWriteGap = ({ ci, desired, progress }, gap) => {
 	const before = progress.writeGap;
 	const { longestMs, during } = before && before.longestMs > gap.longestMs ? before : gap;
 	progress.writeGap = {
@@ -9621,7 +9629,7 @@ const recordWriteGap = ({ ci, inputs, progress }, gap) => {
 		during,
 		failed: gap.failed + (before?.failed ?? 0),
 		unmeasuredMs: (gap.unmeasuredMs ?? 0) + (before?.unmeasuredMs ?? 0),
-		limitMs: inputs.desired.roll.maxWriteGapMs,
+		limitMs: desired.roll.maxWriteGapMs,
 		turns: [...(before?.turns ?? []), ...(gap.turns ?? [])],
 	};
 	const phase = gap.during ? ` (${(0,phases/* describePhase */.$)(gap.during)})` : '';
@@ -9763,7 +9771,7 @@ const CANCEL_GRACE_MS = ending_cancel/* SHUTDOWN_MS */.O0 / 2;
 const REPORT_MS = 1500;
 const CANCEL_DEADLINE_MS = ending_cancel/* SHUTDOWN_MS */.O0 - REPORT_MS;
 const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites, rolledBack = [], memberCas, requestMs, atOldAddresses = [], down = [], runningProbe, }, task, engine, rules = DEFAULT_RULES) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const memberSites = cleanupSites.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, cleanupSites);
 	// Connections to etcd's HTTP/JSON gateway, which stay open and so are faster than etcdctl.
@@ -9812,7 +9820,7 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites, roll
 		await rolloutProbe?.stop(turnGaps);
 	}
 };
-const rolloutPolicy = ({ inputs: { desired }, signal }, observed, kind) => ({
+const rolloutPolicy = ({ desired, signal }, observed, kind) => ({
 	timeoutMs: desired.health.timeoutMs,
 	// A renewal starts no member, so its rollback timer stays short.
 	extraStartMs: kind === 'renew' ? 0 : (0,database/* extraTimeToStart */.f6)(desired.health, observed),
@@ -9837,9 +9845,9 @@ const plannedUnit = ({ units }, { name }) => {
 		throw new Error(`no unit was planned for ${name}`);
 	return unit;
 };
-const createStageContext = ({ ci, progress, environment, inputs, activity, signal, startedAt, group }, hosts) => ({
+const createStageContext = ({ ci, progress, environment, desired, activity, signal, startedAt, group }, hosts) => ({
 	...hosts,
-	desired: inputs.desired,
+	desired,
 	activity,
 	signal,
 	startedAt,
@@ -9856,7 +9864,7 @@ const createStageContext = ({ ci, progress, environment, inputs, activity, signa
 	},
 });
 const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBack, unchangedState }) => {
-	const { progress, inputs } = run;
+	const { progress, desired } = run;
 	// The observed address is outdated for a member that this step has restarted or set up again.
 	const atRequestedAddress = new Set();
 	const withCurrentAddress = (member) => {
@@ -9864,9 +9872,9 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		return host && !atRequestedAddress.has(member.name) ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member;
 	};
 	const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '');
-	const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(inputs.desired, observed.hosts);
-	const turnMarkersFor = sshTurnMarkers({ desired: inputs.desired, observed, sites: cleanupSites });
-	const hosts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs.desired).flatMap((member) => {
+	const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts);
+	const turnMarkersFor = sshTurnMarkers({ desired, observed, sites: cleanupSites });
+	const hosts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
 		const site = sites.find((candidate) => candidate.member === member.name);
 		const host = observed.hosts.find((candidate) => candidate.member === member.name);
 		const unit = () => plannedUnit(plan, member);
@@ -9882,11 +9890,11 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 	});
 	const stillAtOldAddresses = (members) => members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress);
 	const earlyProbe = preparationProbe(async () => {
-		const { members } = inputs.desired;
+		const { members } = desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 		const serving = cleanupSites.filter(({ member }) => !joining.includes(member));
 		const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, cleanupSites);
-		const task = rollingRestartTask({ desired: inputs.desired, observed, plan });
+		const task = rollingRestartTask({ desired, observed, plan });
 		const atOldAddresses = stillAtOldAddresses(members);
 		return startRolloutProbe(run, task, { sites: serving, tls, atOldAddresses, isEarly: true });
 	});
@@ -9898,10 +9906,10 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		unchangedState,
 		fileProvider: createFileProvider(run),
 		restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
-		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
+		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(desired.snapshot.encryptTo, plain),
 		// The last parameter selects the members whose health is `checked`, and those that are known to be
 		// `down`.
-		runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
+		runEngine: (task, engine, rules, { checked: members, down } = { checked: desired.members }) => {
 			const engineHosts = {
 				observed,
 				cleanupSites,
@@ -9913,7 +9921,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 				runningProbe: earlyProbe.handOver(),
 				turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
 			};
-			const narrowedRun = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
+			const narrowedRun = (0,run_run/* withDesired */.Be)(run, { ...desired, members });
 			return runEngineOverSsh(narrowedRun, engineHosts, task, engine, rules);
 		},
 		record: {
@@ -10228,7 +10236,11 @@ var search = __webpack_require__(47434);
 
 
 
-const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, startedAt }, sessions, dataDirs = []) => {
+
+
+const findOldData = async (run, sessions, dataDirs = []) => {
+	const { ci, signal, startedAt } = run;
+	const [desired, { explicitLayout }] = [(0,request/* withLayouts */.E)(run.desired), run.inputs];
 	const warn = (error) => {
 		signal.throwIfAborted();
 		ci.warning((0,src_failure/* errorSentence */.O8)(error));
@@ -10272,10 +10284,10 @@ const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, st
 		now: startedAt.toISOString(),
 	};
 };
-const withRequestedDirectories = (located, original) => ({
-	...located,
-	layout: { ...original.layout, serviceName: located.layout.serviceName },
-});
+const withRequestedDirectories = (run) => {
+	const { serviceName } = (0,request/* withLayouts */.E)(run.desired).layout;
+	return (0,run_run/* withDesired */.Be)(run, { ...run.desired, layout: { ...run.inputs.request.requestedLayout, serviceName } });
+};
 
 // EXTERNAL MODULE: ./src/run/observation.ts
 var run_observation = __webpack_require__(14975);
@@ -10830,8 +10842,9 @@ var expected_plan = __webpack_require__(12346);
 
 
 
+
 const showPlan = (run, observed, plan) => run.group('Plan', () => {
-	const { desired } = run.inputs;
+	const desired = (0,request/* withLayouts */.E)(run.desired);
 	const target = { ...desired, laterTargets: [], isFinal: true };
 	const digest = (0,decide/* publishPlan */.JL)(run, observed, { plan, target, logLines: [] });
 	run.progress.recorded = undefined;
@@ -10878,7 +10891,7 @@ var runner_tools = __webpack_require__(63840);
 
 
 const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.cS)(run, async (tools) => {
-	const { mode, snapshot } = run.inputs.desired;
+	const { mode, snapshot } = run.desired;
 	const readSnapshot = await (0,runner_tools/* findSnapshotReader */.nD)(run);
 	const inspected = await run.group('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
 	const observed = { hosts: [], links: [], cluster: inspected.cluster };
@@ -10904,10 +10917,10 @@ const backUpMajority = async (run, tools, inspected) => {
 	if (run.progress.snapshot)
 		return compared;
 	const observed = { hosts: [], links: [], cluster: compared.cluster };
-	await showPlan(run, observed, planBackupFromEndpoints(compared, run.inputs.desired.snapshot.download));
+	await showPlan(run, observed, planBackupFromEndpoints(compared, run.desired.snapshot.download));
 	return backUpMajority(run, tools, compared);
 };
-const observeEndpoints = async ({ inputs: { desired } }, etcdctl) => {
+const observeEndpoints = async ({ desired }, etcdctl) => {
 	const endpoints = desired.endpoints.map((endpoint) => ({ endpoint, name: '' }));
 	const probe = { endpoints, etcdctls: [etcdctl] };
 	const answers = await (0,health_probe/* probeHealth */.v_)(probe);
@@ -11031,7 +11044,7 @@ const keepSnapshot = async (run, path, { cluster, source: comparison }, saved) =
 };
 const NOT_COMPARED = 'cannot check the snapshot against the data of its member';
 const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)';
-const storeSnapshot = async ({ inputs: { desired }, ci, activity, signal }, path, { name, sha256, size }) => {
+const storeSnapshot = async ({ desired, ci, activity, signal }, path, { name, sha256, size }) => {
 	const { download, encryptTo } = desired.snapshot;
 	const isEncrypted = encryptTo.length > 0;
 	const to = (0,external_node_path_.join)(download, `${name}${isEncrypted ? '.age' : ''}`);
@@ -11075,8 +11088,9 @@ var backup_snapshots = __webpack_require__(38941);
 
 
 
-const decideBackup = async (initialRun, run, sites) => {
-	const { members, snapshot, ...desired } = run.inputs.desired;
+
+const decideBackup = async (run, sites) => {
+	const { members, snapshot, ...desired } = run.desired;
 	const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
 	// The input `snapshot` only applies to changes. A backup always takes one.
 	const always = { ...snapshot, when: 'always' };
@@ -11087,18 +11101,16 @@ const decideBackup = async (initialRun, run, sites) => {
 		const snapshots = await (0,backup_snapshots/* snapshotsForPlan */.al)(run, sites);
 		const [compared, oldData] = await Promise.all([
 			withSourceCompared(run, sites, { ...hostsAndCluster, snapshots }),
-			desired.removeOldDataMs === undefined
-				? undefined
-				: findOldData((0,run_run/* withDesired */.Be)(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
+			desired.removeOldDataMs === undefined ? undefined : findOldData(withRequestedDirectories(run), sites),
 		]);
 		const observed = { ...compared, ...(oldData && { oldData }) };
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
 	});
 };
 const withSourceCompared = async (run, sites, observed) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const { cluster } = observed;
-	const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: run.startedAt });
+	const plan = (0,make_plan/* makePlan */.Cs)((0,request/* withLayouts */.E)(desired), observed, { now: run.startedAt });
 	const [name] = plan.kind === 'ready' ? (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot') : [];
 	const reached = desired.members.flatMap((member) => sites.filter((site) => site.member === member.name).map((site) => ({ member, site })));
 	const provider = reached.find(({ member }) => member.name === name);
@@ -11116,16 +11128,16 @@ const withSourceCompared = async (run, sites, observed) => {
 	const compared = await compareSnapshotSource(provider.member.name, members, options);
 	return { ...observed, ...withComparison(cluster, provider.member.name, compared) };
 };
-const showBackupPlan = (initialRun) => initialRun.inputs.desired.endpoints.length > 0
+const showBackupPlan = (initialRun) => initialRun.desired.endpoints.length > 0
 	? backupFromRunner(initialRun)
 	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites) => {
-		const { observed } = await decideBackup(initialRun, run, sites);
+		const { observed } = await decideBackup(run, sites);
 		failIfDiverged(run, observed.cluster);
 	});
-const backup_backup = (initialRun) => initialRun.inputs.desired.endpoints.length > 0
+const backup_backup = (initialRun) => initialRun.desired.endpoints.length > 0
 	? backupFromRunner(initialRun)
 	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
-		const { observed, plan } = await decideBackup(initialRun, run, sites);
+		const { observed, plan } = await decideBackup(run, sites);
 		const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
 		await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts));
 		failIfDiverged(run, observed.cluster);
@@ -11186,7 +11198,7 @@ const applyStep = async (run, step) => {
 	const context = { ...createApplyContext(run, plan, hosts), verify, credentials, callOptions };
 	await removeAbandonedFiles(context);
 	await signCertificatesInAdvance(run, stages, context);
-	await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () => applyStages(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
+	await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () => applyStages(run.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
 };
 
 // EXTERNAL MODULE: ./src/etcd/unit/unit.ts
@@ -11212,8 +11224,9 @@ var locate_sites = __webpack_require__(33680);
 
 
 
+
 const destroy_destroy = (initialRun) => {
-	const { leaving = [], ...given } = initialRun.inputs.desired;
+	const { leaving = [], ...given } = initialRun.desired;
 	const run = (0,run_run/* withDesired */.Be)(initialRun, { ...given, members: [...given.members, ...leaving] });
 	return (0,run_sessions/* withSessions */.sH)(run, async (sessions, cleanupSessions) => {
 		const located = await findMembersToDestroy(run, sessions);
@@ -11223,7 +11236,8 @@ const destroy_destroy = (initialRun) => {
 	});
 };
 const findMembersToDestroy = async (run, sessions) => {
-	const { desired, explicitLayout } = run.inputs;
+	const { desired } = run;
+	const { explicitLayout } = run.inputs;
 	const hosts = await run.group('Find the members', () => Promise.all(sessions.map(async (session, index) => {
 		const { member, etcds, destroyed } = await (0,search/* searchHost */.r0)(session, desired.members[index], {
 			withDestroyed: true,
@@ -11266,12 +11280,12 @@ const inspectMemberToDestroy = async ({ session, home, dataDirSharers, }) => {
 	};
 };
 const planAndDestroy = async (run, located, opened) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const inspected = await run.group('Inspect the hosts', () => Promise.all(located.map(inspectMemberToDestroy)));
-	const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, inspected));
+	const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy((0,request/* withLayouts */.E)(desired), inspected));
 	if (desired.mode === 'plan')
 		return;
-	const { sites } = (0,locate_sites/* locatedByInputs */.r1)(desired, opened.sessions);
+	const { sites } = (0,locate_sites/* locatedByInputs */.r1)((0,request/* withLayouts */.E)(desired), opened.sessions);
 	const cleanupSites = (0,locate_sites/* overSessions */.ok)(sites, opened.cleanupSessions);
 	const hosts = desired.members.map((member, index) => ({ member, site: sites[index] }));
 	await applyStages('destroy', plan.stages, createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }));
@@ -11753,9 +11767,10 @@ var host_collector = __webpack_require__(46902);
 
 
 
+
 const WINDOW_MS = 5000;
 const QUICK_SCAN_MS = 3000;
-const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
+const guardDiagnosis = async ({ desired }, sites) => {
 	const { expectClusterId } = desired.health;
 	if (expectClusterId === '')
 		return [];
@@ -11766,7 +11781,7 @@ const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
 	}));
 	const known = members.flat();
 	for (const { name, clusterId } of known) {
-		const refusal = (0,guards/* refusalByGuards */._)(desired, { cluster: { clusterId }, hosts: [] });
+		const refusal = (0,guards/* refusalByGuards */._)((0,request/* withLayouts */.E)(desired), { cluster: { clusterId }, hosts: [] });
 		if (refusal)
 			throw (0,blocked/* blockedFailure */.Lg)(refusal).withFacts({ where: name });
 	}
@@ -11775,12 +11790,12 @@ const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
 		: [`whether this is cluster ${expectClusterId}: no member reports its cluster ID`];
 };
 const checkOnce = (run, sites) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const withoutWaiting = (0,run_run/* withDesired */.Be)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } });
 	return (0,check/* assessHealth */.XH)(withoutWaiting, (0,host_collector/* hostCollector */.k)(run, sites, WINDOW_MS));
 };
 const examineMembers = async (run, sites, readings) => {
-	const examined = run.inputs.desired.members.map((member, index) => sites.some((site) => site.member === member.name)
+	const examined = run.desired.members.map((member, index) => sites.some((site) => site.member === member.name)
 		? examineMember(member, readings.answers.endpoints[index].status, readings.members?.[index])
 		: unknownMember(member, 'this run could not log in to its host'));
 	const silent = examined.filter(({ role }) => role === 'unknown').map(({ name }) => name);
@@ -11904,11 +11919,12 @@ var for_changes = __webpack_require__(38470);
 
 
 
+
 const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kernel/random/boot_id', 'utf8').then((text) => text.trim(), () => '');
 const withBootFacts = async (operation, { run, sites, observed }) => {
 	const runnerBootId = await ownBootId();
 	const boots = sites.map(async (site) => {
-		const paths = (0,start_obstacles/* pathsNeededToStart */.H)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
+		const paths = (0,start_obstacles/* pathsNeededToStart */.H)((0,request/* withLayouts */.E)(run.desired), (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
 		const facts = await (0,restarts/* readBootFacts */.eC)(site, operation, paths);
 		// `runsAction` marks the host on which etcd-deploy itself is running.
 		return facts.bootId === runnerBootId ? { ...facts, runsAction: true } : facts;
@@ -11931,7 +11947,7 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 	const run = (0,run_run/* withDesired */.Be)(observation.run, target);
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
-	const find = (0,for_changes/* createMemberFinder */.T)(initialRun, sites);
+	const find = (0,for_changes/* createMemberFinder */.T)((0,run_run/* withDesired */.Be)(initialRun, (0,request/* withLayouts */.E)(initialRun.desired)), sites);
 	const observeAgain = async () => {
 		const { desired, ...found } = await find();
 		return {
@@ -12327,8 +12343,8 @@ var data_old_data = __webpack_require__(7886);
 
 
 
-const namedHost = ({ inputs }, sessions, given) => {
-	const name = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs.desired).find(({ address }) => address === given)?.name ?? given;
+const namedHost = ({ desired }, sessions, given) => {
+	const name = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).find(({ address }) => address === given)?.name ?? given;
 	const session = sessions.find(({ member }) => member === name);
 	if (session)
 		return session;
@@ -12457,7 +12473,7 @@ const sourceAtHostPath = async (run, request, sessions, { path, member }) => {
 		...found,
 	};
 	// A backup may delete files in `snapshot-dir`, so such a file must be protected on its host.
-	const protectOn = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir ? holder : undefined;
+	const protectOn = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.desired.snapshot.dir ? holder : undefined;
 	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.activity, protectOn);
 };
 const openAndLogSnapshotSource = (run, state, open) => run.group('Check the snapshot', async () => {
@@ -12487,7 +12503,7 @@ const requireUnchanged = (source, earlier) => {
 	const why = 'it has changed since an earlier run of this restore used it';
 	throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
 };
-const unreadMembers = (run, sessions) => run.inputs.desired.members
+const unreadMembers = (run, sessions) => run.desired.members
 	.map(({ name }) => name)
 	.filter((name) => !sessions.some(({ member }) => member === name));
 const describeUnreadHosts = (members) => `newer snapshots may be on hosts that cannot be read: ${members.join(', ')}`;
@@ -12501,7 +12517,7 @@ const refuseKeysOfOlderSnapshot = ({ name }, unread) => {
 	});
 };
 const prepareSource = async (run) => {
-	const { restore: request, health, snapshot: policy } = run.inputs.desired;
+	const { restore: request, health, snapshot: policy } = run.desired;
 	if (request === undefined)
 		throw new Error('only a restore has a source');
 	const { from } = request;
@@ -12576,13 +12592,14 @@ const prepareSource = async (run) => {
 
 
 
+
 const restoreKeys = async (initialRun) => {
 	const chooseSource = await prepareSource(initialRun);
 	return (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
-		const { desired } = run.inputs;
+		const { desired } = run;
 		const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
 		const observed = await (0,run_observation/* observeHosts */.Aq)((0,run_run/* withDesired */.Be)(run, { ...desired, members }), sites);
-		const refusal = refusalOfWrites(desired, observed);
+		const refusal = refusalOfWrites((0,request/* withLayouts */.E)(desired), observed);
 		if (refusal)
 			await showPlan(run, observed, refusal);
 		const source = await chooseSource(sites, {
@@ -12592,7 +12609,7 @@ const restoreKeys = async (initialRun) => {
 		});
 		const observation = { run, sites, cleanupSites, observed };
 		const target = chooseHostForKeyRestore(observation, source.snapshot);
-		const lackOfSpace = refusalToOpenSnapshot(desired, observed, target.member, source.snapshot);
+		const lackOfSpace = refusalToOpenSnapshot((0,request/* withLayouts */.E)(desired), observed, target.member, source.snapshot);
 		if (lackOfSpace)
 			await showPlan(run, observed, lackOfSpace);
 		await withOpenSnapshot(observation, target, source, (scratch) => planAndWriteKeys(observation, target, source.snapshot, scratch)).catch((error) => {
@@ -12601,19 +12618,19 @@ const restoreKeys = async (initialRun) => {
 	});
 };
 const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
-	const candidates = writableMembers(run.inputs.desired, observed).map((member) => ({
+	const candidates = writableMembers((0,request/* withLayouts */.E)(run.desired), observed).map((member) => ({
 		member,
 		site: sites.find((site) => site.member === member.name),
 	}));
 	const usable = candidates
 		.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site))
 		.toSorted((a, b) => Number(b.member.name === snapshot.member) - Number(a.member.name === snapshot.member));
-	const hasSpace = ({ member }) => !refusalToOpenSnapshot(run.inputs.desired, observed, member, snapshot);
+	const hasSpace = ({ member }) => !refusalToOpenSnapshot((0,request/* withLayouts */.E)(run.desired), observed, member, snapshot);
 	return usable.find(hasSpace) ?? usable[0] ?? candidates[0];
 };
 const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 	const { snapshot } = source;
-	const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot);
+	const binaries = chooseBinariesForSnapshot(run.desired, observed, site.member, snapshot);
 	const open = (path, isTemporary) => {
 		run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`);
 		return withScratchMember(run, site, { path, isTemporary, binaries, skipHash: !snapshot.hasHash }, work);
@@ -12638,7 +12655,7 @@ const compareRequestedKeys = async (stores, request) => {
 	return { unresolvedLines, surveys };
 };
 const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const { observed } = hosts;
 	run.ci.info(`${snapshot.name}: ${(0,keys_keys/* describeSnapshotContents */.s0)(contents)}`);
 	const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', async () => {
@@ -12656,13 +12673,13 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 	};
 	onWritten(0);
 	const surveyed = { member: member.name, snapshot, contents, unresolvedLines, surveys };
-	const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed));
+	const plan = await showPlan(run, observed, planRestoreKeys((0,request/* withLayouts */.E)(desired), observed, surveyed));
 	if (desired.mode === 'plan')
 		return;
 	const { verify, finish } = (0,final_checks/* finalChecks */.e)(run, { ...hosts, plan });
 	const context = createApplyContext(run, plan, { ...hosts, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh });
 	await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
-	if (doAllMembersServe(desired, observed))
+	if (doAllMembersServe((0,request/* withLayouts */.E)(desired), observed))
 		await finish();
 };
 
@@ -13398,11 +13415,12 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 
 
 
+
 const restore_restore = async (initialRun) => {
 	const chooseSource = await prepareSource(initialRun);
 	await (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
 		const observation = await observe();
-		const inputsDigest = (0,digest/* restoreInputsDigest */.Mr)(initialRun.inputs.desired);
+		const inputsDigest = (0,digest/* restoreInputsDigest */.Mr)((0,request/* withLayouts */.E)(initialRun.desired));
 		const situation = await readRestoreSituation(observation, inputsDigest);
 		const record = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
 		return record
@@ -13411,8 +13429,8 @@ const restore_restore = async (initialRun) => {
 	});
 };
 const readRestoreSituation = async (observation, inputsDigest) => {
-	const { inputs, progress } = observation.run;
-	const { desired } = inputs;
+	const { progress } = observation.run;
+	const desired = (0,request/* withLayouts */.E)(observation.run.desired);
 	const restoreRequest = desired.restore;
 	// A file on the runner is identified by its hash, because its path or content may differ in the next run.
 	const restoreFromKey = progress.restored?.snapshot.sha256 ?? JSON.stringify(restoreRequest.from);
@@ -13617,4 +13635,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1240,6 +1240,25 @@ const DEFAULT_PEER_PORT = 2380;
 
 /***/ }),
 
+/***/ 92767:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E: function() { return /* binding */ withLayouts; },
+/* harmony export */   K: function() { return /* binding */ assumedState; }
+/* harmony export */ });
+const assumedState = ({ requestedLayout, ...settings }, { confirm, ...overrides } = {}) => ({
+	...settings,
+	...overrides,
+	layout: requestedLayout,
+	...(confirm !== undefined && settings.destroy && { destroy: { ...settings.destroy, confirm } }),
+	...(confirm !== undefined && settings.restore && { restore: { ...settings.restore, confirm } }),
+});
+const withLayouts = (settings) => settings;
+
+
+/***/ }),
+
 /***/ 2544:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -2113,7 +2132,7 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 		keyring,
 		wording: system === 'github' ? table/* GITHUB_WORDING */.xG : system === 'gitlab' ? table/* GITLAB_WORDING */.Vy : table/* GENERIC_WORDING */.h8,
 	});
-	const { download } = inputs.desired.snapshot;
+	const { download } = inputs.request.snapshot;
 	if (download !== '')
 		ci.saveState(port/* POST_STEP_STATE */.AX.downloadDir, (0,external_node_path_.resolve)(download));
 	const knownHosts = source.fallbackFiles['ssh-known-hosts'];
@@ -2122,7 +2141,7 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 		(ci.infoToStderr ?? ci.info)(`Host keys are checked against ${knownHosts}.`);
 	for (const warning of inputs.warnings)
 		ci.warning(warning);
-	return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs;
+	return onlyPlans ? { ...inputs, overrides: { mode: 'plan' } } : inputs;
 };
 
 ;// CONCATENATED MODULE: ./src/report/member-states.ts
@@ -2471,8 +2490,7 @@ const clusterFiles = ({ clustersFile, cluster }) => {
 	return [...files].filter((path) => !path.startsWith('../'));
 };
 const withApprovedDigest = async ({ ci, inputs, signal }, source) => {
-	const { desired } = inputs;
-	const subject = `${clusterNames(source)[0]} ${(0,operations/* operationName */.Xn)({ operation: desired.operation, mode: 'plan' })}`;
+	const subject = `${clusterNames(source)[0]} ${(0,operations/* operationName */.Xn)({ operation: inputs.request.operation, mode: 'plan' })}`;
 	const { findApproval } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 34911));
 	const result = await findApproval({ subject, files: clusterFiles(source) }, accessFor(ci, source, signal));
 	if ('unmet' in result) {
@@ -2484,7 +2502,7 @@ const withApprovedDigest = async ({ ci, inputs, signal }, source) => {
 	ci.info(`${result.reviewer} approved the plan in pull request #${result.pull}: ${result.digest}`);
 	if (result.warning)
 		ci.warning(result.warning);
-	return Object.freeze({ ...inputs, desired: Object.freeze({ ...desired, expectPlan: result.digest }) });
+	return { ...inputs, overrides: { ...inputs.overrides, expectPlan: result.digest } };
 };
 
 // EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
@@ -2513,7 +2531,7 @@ const runOperation = async (job, { yes, flags }) => {
 		// In CI, the summary page lists them.
 		if (!isAtTerminal || run === undefined)
 			return;
-		const names = run.inputs.desired.members.map(({ name }) => name);
+		const names = run.desired.members.map(({ name }) => name);
 		for (const line of memberStateLines(names, run.progress))
 			ci.info(line);
 	};
@@ -2528,11 +2546,11 @@ const runOperation = async (job, { yes, flags }) => {
 	const perform = async () => {
 		if ((0,port/* isInCi */._F)(process.env)) {
 			const given = readJobInputs(job);
-			(0,pull_request/* requireReviewedDestinations */.E)(given.desired, source, process.env);
-			const inputs = given.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L
+			(0,pull_request/* requireReviewedDestinations */.E)(given.request, source, process.env);
+			const inputs = given.request.expectPlan === forge/* FROM_PULL_REQUEST */.L
 				? await withApprovedDigest(start(given), source)
 				: given;
-			return (0,run_operations/* performOperation */.R)(start(inputs), inputs.desired);
+			return (0,run_operations/* performOperation */.R)(start(inputs));
 		}
 		const { withTerminalHooks } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 12001));
 		return withTerminalHooks({ ci, source, flags, start }, (startWithHooks) => performOutsideCi(job, { isApproved: yes, signal, start: startWithHooks }));
@@ -2561,7 +2579,7 @@ const performOutsideCi = async (job, options) => {
 	}
 	const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
 	const { inputs, log } = await readWithFoundKeys({ ...job, ...options, parse });
-	return (0,run_operations/* performOperation */.R)(options.start(inputs, log), inputs.desired);
+	return (0,run_operations/* performOperation */.R)(options.start(inputs, log));
 };
 const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
 
@@ -2727,7 +2745,7 @@ const reportResult = async (job, commandLine, result) => {
 };
 const finalizeAdvice = ({ system, source, secrets }, { flags }, { run, failure }) => {
 	const isPlain = run?.progress.verdict?.endpoints.every(({ endpoint }) => (0,member/* isPlainUrl */.Aj)(endpoint)) === true;
-	const lacksCa = run?.inputs.desired.certificates.caPem === '' && !isPlain;
+	const lacksCa = run?.desired.certificates.caPem === '' && !isPlain;
 	const invocation = { flags, source, env: process.env, redact: secrets.redact, lacksCa };
 	// Without a run, the arguments were not validated, and one of them may be a misplaced secret.
 	const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined;
@@ -2735,12 +2753,12 @@ const finalizeAdvice = ({ system, source, secrets }, { flags }, { run, failure }
 	// After a confirmation prompt or with `--all`, the CLI sets the digest itself, and the next run plans anew.
 	const isDigestFromUser = expectPlanInput !== '' && !process.env[table/* PLANNED_OPERATION_VARIABLE */.U5];
 	// An approval replaces `pull-request` with its digest. If there was none, that failure has its own advice.
-	const lacksApproval = run?.inputs.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L;
+	const lacksApproval = run?.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L;
 	const ending = { failure, commandFor };
 	if (!run || !isDigestFromUser || lacksApproval)
 		return ending;
 	const isFromPullRequest = expectPlanInput === forge/* FROM_PULL_REQUEST */.L;
-	return adviseAfterApprovedRun(run.inputDesired.operation, run.progress, ending, isFromPullRequest);
+	return adviseAfterApprovedRun(run.inputs.request.operation, run.progress, ending, isFromPullRequest);
 };
 
 // EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
@@ -17540,9 +17558,7 @@ const readEtcdUser = (form) => {
 		reject('etcd-password', 'has more than one line, or a control character');
 	return user === '' ? {} : { etcdUser: user };
 };
-const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
-	? undefined
-	: { user: desired.etcdUser, password: () => secrets.etcdPassword };
+const etcdLoginOf = ({ request: { etcdUser }, secrets, }) => etcdUser === undefined ? undefined : { user: etcdUser, password: () => secrets.etcdPassword };
 
 
 /***/ }),
@@ -18930,7 +18946,7 @@ const readTlsRequest = (form, requested) => {
 	form.warnUnused('tls', 'only the deploy operation moves members to TLS');
 	return {};
 };
-const explicitPathsAndPorts = (form, { layout, etcd }) => ({
+const explicitPathsAndPorts = (form, { requestedLayout: layout, etcd }) => ({
 	...(form.isSet('bin-dir') && { binDir: layout.binDir }),
 	...(form.isSet('ca-dir') && { caDir: layout.caDir }),
 	...(form.isSet('data-dir') && { dataDir: layout.dataDir }),
@@ -20246,7 +20262,7 @@ __webpack_require__.d(__webpack_exports__, {
 // UNUSED EXPORTS: checkHostsOrEndpoints, deepFreeze, readDefragPolicy, readEndpoints, readForceNewCluster, readHealthPolicy, readRolloutSettings, readSnapshotPolicy
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
-var cluster_desired = __webpack_require__(90672);
+var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -21107,7 +21123,7 @@ const readSnapshotPolicy = (form) => {
 	return (0,inputs_form/* ifComplete */.vJ)({
 		when: form.parse('snapshot', (0,parse/* choiceParser */.X7)('snapshot')),
 		dir,
-		keep: form.parseOr('snapshot-keep', (0,parse/* integerParser */.o4)(1, 1000, '5'), cluster_desired/* DEFAULT_KEEP */.oK),
+		keep: form.parseOr('snapshot-keep', (0,parse/* integerParser */.o4)(1, 1000, '5'), desired/* DEFAULT_KEEP */.oK),
 		...(!form.isSet('snapshot-keep') && { isKeepOmitted: true }),
 		download: form.parseOr('snapshot-download', table/* good */.uw, ''),
 		encryptTo,
@@ -21177,7 +21193,7 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	const endpoints = readEndpoints(form);
 	checkHostsOrEndpoints(form, requested);
 	const viaSsh = form.text('hosts') !== '';
-	const targets = (hosts ? (0,cluster_desired/* stayingAndLeavingMembers */.KB)(hosts) : []).map((member) => member.ssh);
+	const targets = (hosts ? (0,desired/* stayingAndLeavingMembers */.KB)(hosts) : []).map((member) => member.ssh);
 	const sshContext = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring };
 	const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshContext, now);
 	const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'));
@@ -21189,7 +21205,7 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	const layout = (0,inputs_layout/* readLayout */.T4)(form, requested);
 	const release = readRelease(form, requested);
 	const specific = (0,restore/* readOperationSpecificInputs */.Nt)(form, requested, members);
-	const desired = (0,inputs_form/* ifComplete */.vJ)({
+	const request = (0,inputs_form/* ifComplete */.vJ)({
 		operation: requested?.operation,
 		mode: requested?.mode,
 		members,
@@ -21203,7 +21219,7 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 		...desiredAuth,
 		ssh,
 		release,
-		layout,
+		requestedLayout: layout,
 		etcd: (0,etcd/* readEtcdInputs */.se)(form, {
 			ports,
 			user: layout?.serviceUser,
@@ -21225,19 +21241,19 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	checkSnapshotDownload(form, requested, env);
 	(0,inputs_form/* rejectMisplacedSecrets */.l4)(form);
 	(0,inputs_form/* rejectInvalidUtf8 */["in"])(form);
-	return { desired, ...connection, ...credentials };
+	return { request, ...connection, ...credentials };
 };
 const readInputs = (read, env, now, { problems = [], wording, fallbackFiles = {}, variables = {}, keyring, empty, emptyVariables = {}, clusterFileLines = {}, setByInvocation = [], cluster, } = {}) => {
 	const form = (0,inputs_form/* createForm */.DG)(read, wording, empty, Object.keys(clusterFileLines));
-	const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring);
-	if (desired === undefined || problems.length + form.problems.length > 0)
+	const { request, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring);
+	if (request === undefined || problems.length + form.problems.length > 0)
 		throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines, emptyVariables });
 	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.tentativeProblems.find(({ input }) => input === name));
 	return Object.freeze({
 		...(missingCa && { missingCa: (0,table/* renderProblem */.yM)(missingCa) }),
 		...(missingKey && { missingKey: (0,table/* renderProblem */.yM)(missingKey) }),
-		desired: deepFreeze(desired),
-		explicitLayout: Object.freeze((0,inputs_layout/* explicitPathsAndPorts */.iw)(form, desired)),
+		request: deepFreeze(request),
+		explicitLayout: Object.freeze((0,inputs_layout/* explicitPathsAndPorts */.iw)(form, request)),
 		secrets: (0,secrets/* gatherSecrets */.b)(form.text, client),
 		commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
 		waitForHostsMs: waitMs,
@@ -36146,7 +36162,7 @@ const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').fi
 
 
 const storedSnapshotsOn = async (session, dir) => (await (0,_host_stored_snapshots_js__WEBPACK_IMPORTED_MODULE_2__/* .listSnapshots */ .Cb)(session, dir)).map((file) => (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .storedSnapshot */ .sM)(session.member, dir, file));
-const snapshotsForPlan = async ({ ci, inputs: { desired }, signal, startedAt }, sessions) => {
+const snapshotsForPlan = async ({ ci, desired, signal, startedAt }, sessions) => {
 	const answers = await Promise.allSettled(sessions.map((session) => storedSnapshotsOn(session, desired.snapshot.dir)));
 	signal.throwIfAborted();
 	for (const answer of answers)
@@ -36161,9 +36177,9 @@ const snapshotsForPlan = async ({ ci, inputs: { desired }, signal, startedAt }, 
 		hosts: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).length,
 	};
 };
-const startSnapshotLists = ({ inputs: { desired } }, sessions) => sessions.map(async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0]);
+const startSnapshotLists = ({ desired }, sessions) => sessions.map(async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0]);
 const LIST_TIMEOUT_MS = 2000;
-const findNewestSnapshot = async ({ inputs: { desired }, progress, startedAt, signal }, lists) => {
+const findNewestSnapshot = async ({ desired, progress, startedAt, signal }, lists) => {
 	const timeoutMs = signal.aborted ? 0 : LIST_TIMEOUT_MS;
 	const answers = await Promise.all(lists.map((list) => (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .waitAtMost */ ._R)(list, timeoutMs)));
 	const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []));
@@ -36183,7 +36199,7 @@ const findNewestSnapshot = async ({ inputs: { desired }, progress, startedAt, si
 			: null,
 	};
 };
-const collectSnapshots = async ({ ci, inputs: { desired }, progress, signal }, pending) => {
+const collectSnapshots = async ({ ci, desired, progress, signal }, pending) => {
 	const answers = await Promise.all(pending);
 	signal.throwIfAborted();
 	const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
@@ -36199,7 +36215,7 @@ const collectSnapshots = async ({ ci, inputs: { desired }, progress, signal }, p
 	return found;
 };
 const checkSnapshotAge = async (run, lists) => {
-	const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired;
+	const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.desired;
 	if (maxAgeMs === undefined)
 		return;
 	await run.group('Check the age of the snapshots', async () => {
@@ -36296,13 +36312,13 @@ var certificates_issue = __webpack_require__(89201);
 
 
 const issueClientCertificates = async (run, sites) => {
-	const { clients = [], caPem } = run.inputs.desired.certificates;
+	const { clients = [], caPem } = run.desired.certificates;
 	if (clients.length === 0)
 		return;
 	await run.group('Issue client certificates', async () => {
 		const [memberCas, warnings] = await Promise.all([
 			(0,client_tls/* readMemberCas */.w3)(sites),
-			checkClientNames(run.inputs.desired, sites),
+			checkClientNames(run.desired, sites),
 		]);
 		const trusted = [caPem, ...(0,trust/* otherCasInAll */.o$)(memberCas, caPem).map(({ pem }) => pem)].join('');
 		for (const client of clients)
@@ -36312,7 +36328,7 @@ const issueClientCertificates = async (run, sites) => {
 	});
 };
 const issueClientFiles = async (run, { name, folder: directory, usesPassword }, { memberCas, trusted }) => {
-	const { key } = run.inputs.desired.certificates;
+	const { key } = run.desired.certificates;
 	const { certificatePem, privateKeyPem } = await (0,certificates_issue/* issuePair */.w)(run, {
 		holder: { client: name },
 		request: {
@@ -36363,8 +36379,8 @@ const issueClientFiles = async (run, { name, folder: directory, usesPassword }, 
 
 
 const CERTIFICATE_HOURS = 1;
-const clientTls = async ({ inputs, startedAt, maskSecret }, memberCas, sites, name) => {
-	const { authority, secrets, desired } = inputs;
+const clientTls = async ({ desired, inputs, startedAt, maskSecret }, memberCas, sites, name) => {
+	const { authority, secrets } = inputs;
 	if (desired.members.some(({ clientUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .isPlainUrl */ .Aj)(clientUrl)))
 		return undefined;
 	// Members with auto-tls have no certificate that `ca-cert` could verify.
@@ -36404,8 +36420,8 @@ const tlsAsMember = async (run, site) => {
 	return (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameOf */ .K)(tls?.cert ?? '') === name ? tls : undefined;
 };
 const readMemberCas = (sites) => Promise.all(sites.map(async (site) => site.discovery?.pems.ca ?? (0,_host_files_js__WEBPACK_IMPORTED_MODULE_2__/* .readPublicFile */ .un)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout).ca)));
-const endpointTls = ({ desired, secrets }) => ({
-	ca: (0,_ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_5__/* .withTrustAnchors */ .X)(desired.certificates.caPem),
+const endpointTls = ({ request, secrets }) => ({
+	ca: (0,_ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_5__/* .withTrustAnchors */ .X)(request.certificates.caPem),
 	cert: secrets.clientCert,
 	key: secrets.clientKey,
 });
@@ -36475,7 +36491,7 @@ const recordCertificateExpiry = (run, pems) => {
 	run.progress.certificateDaysLeft = days;
 	if (run.progress.verdict?.rules.some(({ kind }) => kind === 'certificates'))
 		return;
-	const warning = expiryWarning(pems, run.inputs.desired.certificates, run.startedAt);
+	const warning = expiryWarning(pems, run.desired.certificates, run.startedAt);
 	if (warning !== undefined)
 		run.ci.warning(warning);
 };
@@ -36485,7 +36501,7 @@ const expiryWarning = (...facts) => {
 };
 const warnOfClientCertificate = (run) => {
 	const { clientCert } = run.inputs.secrets;
-	if (!(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .expiresSoon */ .Eh)(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs))
+	if (!(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .expiresSoon */ .Eh)(clientCert, run.startedAt, run.desired.certificates.renewBeforeMs))
 		return;
 	run.ci.warning(`client-cert expires in ${(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .daysLeft */ .H_)(clientCert, run.startedAt)} days: replace it and client-key.`);
 };
@@ -36510,7 +36526,8 @@ const warnOfClientCertificate = (run) => {
 
 const SIGN_TIMEOUT_MS = 60_000;
 const signWithCommand = async (run, issuer, { holder, request }) => {
-	const { desired, commands } = run.inputs;
+	const { desired } = run;
+	const { commands } = run.inputs;
 	const { certificates } = desired;
 	const key = await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .generateKey */ .rh)(request.key);
 	run.maskSecret(key.privateKeyPem());
@@ -36532,7 +36549,8 @@ const signWithCommand = async (run, issuer, { holder, request }) => {
 	throw (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_3__/* .signerFailure */ .X0)('member' in holder ? holder.member : holder.client, signed.wrong.join('; '), next);
 };
 const issuePair = async (run, { holder, request }) => {
-	const { desired, authority, issuer } = run.inputs;
+	const { desired } = run;
+	const { authority, issuer } = run.inputs;
 	if (issuer)
 		return signWithCommand(run, issuer, { holder, request });
 	if (!authority) {
@@ -36914,7 +36932,7 @@ const withCauses = (run, { why, causes }, down) => {
 	};
 };
 const describeRefusedStart = (sites) => `systemd refuses to start ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(sites[0].layout)} on ${sites.map(({ member }) => member).join(', ')} without ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(sites[0].layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`;
-const adviceForDown = ({ inputs, progress: { verdict } }, down) => {
+const adviceForDown = ({ desired, progress: { verdict } }, down) => {
 	if (down.some(({ kind }) => kind === 'refused')) {
 		return {
 			next: 'mount the disk and start the service there; if the disk is permanently lost, the plan operation shows what to do for each host',
@@ -36926,7 +36944,7 @@ const adviceForDown = ({ inputs, progress: { verdict } }, down) => {
 	if (!allStopped || verdict === undefined || !hasQuorum(verdict))
 		return undefined;
 	const isListed = ({ member }) => {
-		const peerUrl = inputs.desired.members.find(({ name }) => name === member)?.peerUrl ?? '';
+		const peerUrl = desired.members.find(({ name }) => name === member)?.peerUrl ?? '';
 		return verdict.members.some((row) => !row.isLearner && (row.name === member || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .hasPeerUrl */ .Wc)(row, peerUrl)));
 	};
 	// Started by hand, the etcd of a host that has not joined would only exit.
@@ -37037,7 +37055,7 @@ const retryingOpener = (run, members, options, needs) => {
 	};
 };
 const retryingBusyHosts = (run, open) => {
-	const { operation, health } = run.inputs.desired;
+	const { operation, health } = run.desired;
 	const waitMs = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(operation) ? health.timeoutMs : BUSY_SSHD_MS;
 	const end = performance.now() + waitMs;
 	return async (members) => {
@@ -37093,7 +37111,7 @@ const withWaitTime = ({ inputs }, failure) => failure instanceof _failure_js__WE
 	})
 	: failure;
 const untilAnyHostAnswers = async (run, open) => {
-	const { members, operation, health } = run.inputs.desired;
+	const { members, operation, health } = run.desired;
 	const end = performance.now() + (operation === 'health' ? health.timeoutMs : 0);
 	for (;;) {
 		const from = performance.now();
@@ -37131,6 +37149,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
@@ -37225,8 +37245,9 @@ var repair_login = __webpack_require__(73223);
 
 
 
+
 const assessHealth = async (run, collector) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const { timeoutMs } = desired.health;
 	const context = ruleContext(run, collector.from);
 	const attempts = [...(run.progress.failedConnections ?? [])];
@@ -37276,7 +37297,8 @@ const assessHealth = async (run, collector) => {
 		// The flags of a cluster that is checked through `endpoints` are unknown.
 		return {
 			...memberReadings,
-			quota: memberReadings?.quota ?? (desired.members.length > 0 ? (0,flags/* databaseQuota */.Sg)(desired, name) : undefined),
+			quota: memberReadings?.quota ??
+				(desired.members.length > 0 ? (0,flags/* databaseQuota */.Sg)((0,request/* withLayouts */.E)(desired), name) : undefined),
 		};
 	});
 	const readings = { ...context, ...lastProbe.probed, ...details, members, readLatencies };
@@ -37312,7 +37334,7 @@ const HEAD_START_MS = 60;
 const collectDetails = (collector, probeResult) => (0,abort/* waitAtMost */._R)(probeResult.readLatencies, HEAD_START_MS).then(() => collector.readDetails(probeResult));
 const isWaitingPointless = (verdict, { expected }) => (0,advice/* isBlockedByAuthentication */.OD)(verdict) ||
 	(expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId);
-const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, from) => {
+const ruleContext = ({ desired, inputs: { clusterName, secrets }, startedAt }, from) => {
 	const { health, members, operation, certificates } = desired;
 	return {
 		from,
@@ -37333,7 +37355,7 @@ const requireHealthy = (run, collector) => run.group(collector.from === 'metrics
 	const { verdict: assessed, isStopped } = await assessHealth(run, collector);
 	const notes = [
 		...(assessed.notes ?? []),
-		...versionAdvisories(assessed, run.inputs.desired.operation),
+		...versionAdvisories(assessed, run.desired.operation),
 		...(0,repair_login/* rootLoginHints */.q)(assessed, collector.from),
 	];
 	const verdict = { ...assessed, ...(notes.length > 0 && { notes }) };
@@ -37379,7 +37401,7 @@ const versionAdvisories = ({ endpoints }, operation) => {
 
 
 const POLL_INTERVAL_MS = 250;
-const probeFromHosts = ({ inputs: { desired }, progress }, sites) => {
+const probeFromHosts = ({ desired, progress }, sites) => {
 	const hostsWithEtcdctl = sites.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_0__/* .canQuery */ .Nt);
 	return {
 		endpoints: desired.members.map(({ name, clientUrl }) => {
@@ -37401,7 +37423,7 @@ const clientCollector = (run, healthProbe, { earlierComparison, readDetails: rea
 	let attempts = 0;
 	let answers;
 	return {
-		from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
+		from: run.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
 		everyMs: POLL_INTERVAL_MS,
 		probe: async () => {
 			answers = await (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .probeHealth */ .v_)(healthProbe, attempts++);
@@ -37488,7 +37510,7 @@ var client_tls = __webpack_require__(51055);
 
 
 const probeCommits = async (run, sites, requestMs) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	if (desired.health.commitProbe === 0)
 		return;
 	const tls = await (0,client_tls/* clientTls */.lR)(run, await (0,client_tls/* readMemberCas */.w3)(sites), sites);
@@ -37506,7 +37528,7 @@ const probeCommits = async (run, sites, requestMs) => {
 	await measureCommits(run, targets);
 };
 const probeCommitsFromRunner = async (run, etcdctl) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	if (desired.health.commitProbe === 0)
 		return;
 	const tls = (0,client_tls/* endpointTls */.B6)(run.inputs);
@@ -37523,7 +37545,7 @@ const probeCommitsFromRunner = async (run, etcdctl) => {
 	await measureCommits(run, targets);
 };
 const measureCommits = (run, targets) => run.group('Commit latency of every endpoint', async () => {
-	const count = run.inputs.desired.health.commitProbe;
+	const count = run.desired.health.commitProbe;
 	const latencies = [];
 	// Members are measured in turn, because parallel probes would slow each other down.
 	for (const target of targets) {
@@ -37569,7 +37591,7 @@ const measureCommits = (run, targets) => run.group('Commit latency of every endp
 
 
 
-const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
+const unhealthyFailure = ({ desired }, verdict, elapsedMs) => {
 	const { endpoints, problems, divergence } = verdict;
 	const serving = endpoints.filter(({ healthy }) => healthy).length;
 	const healthyCount = `${serving} of ${endpoints.length} endpoints ${serving === endpoints.length ? 'serve reads' : 'are healthy'}`;
@@ -37624,7 +37646,7 @@ const namedHosts = ({ endpoints }) => endpoints.flatMap(({ name, endpoint }) => 
 		.filter(Boolean)
 		.map((where) => ({ where, name, address }));
 });
-const enforceFailOn = ({ inputs: { desired }, progress }) => {
+const enforceFailOn = ({ desired, progress }) => {
 	const { failsOnWarning, failsOnKinds = [] } = desired.health;
 	const findings = (progress.verdict?.findings ?? []).filter((one) => !(0,_health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__/* .isDueToMaintenance */ .ze)(one) && (failsOnWarning || failsOnKinds.includes(one.kind)));
 	if (findings.length === 0)
@@ -37731,14 +37753,14 @@ const INSPECTION_WAIT_MS = 1000;
 const hostCollector = (run, sites, windowMs) => {
 	const firstInspection = (0,running_members/* inspectRunningMembers */.v)(run, sites);
 	let inspection = firstInspection;
-	let finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
-	const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites);
+	let finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.desired.members, sites);
+	const finishPeerPorts = startPeerPortChecks(run.desired.members, sites);
 	const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
 		readDetails: async ({ verdict, passedFirstProbe }) => {
 			if (!passedFirstProbe) {
 				inspection = (0,running_members/* inspectRunningMembers */.v)(run, sites);
-				finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
+				finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.desired.members, sites);
 			}
 			const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name));
 			const [{ members, lockHolder: currentHolder }, peerPorts, raft, unfinishedRestore] = await Promise.all([
@@ -37760,7 +37782,7 @@ const hostCollector = (run, sites, windowMs) => {
 		...(0,metrics/* withMetrics */.m)(run, collector, { sources: (0,metrics_sources/* metricsFromHosts */.XP)(run, sites), sites, windowMs }),
 		// Reads are timed after the probe, and the inspection of the hosts would compete with them.
 		probe: () => collector.probe().finally(() => (0,abort/* waitAtMost */._R)(inspection, INSPECTION_WAIT_MS)),
-		measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, sites),
+		measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.desired, sites),
 		latestInspection: () => inspection,
 	};
 };
@@ -37796,7 +37818,7 @@ const startReading = (read) => {
 	return { initialReading: () => first, readAgain: read };
 };
 const UNREACHED_SOURCE = startReading(() => Promise.resolve((0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .noMetrics */ .zc)(_health_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_SESSION */ .tC)));
-const metricsFromHosts = ({ inputs: { desired } }, sites) => desired.members.map((member) => {
+const metricsFromHosts = ({ desired }, sites) => desired.members.map((member) => {
 	const site = sites.find((one) => one.member === member.name);
 	if (site === undefined)
 		return UNREACHED_SOURCE;
@@ -37821,7 +37843,7 @@ const metricsFromProbe = (send) => {
 		readAgain,
 	};
 };
-const metricsFromEndpoints = ({ inputs }) => inputs.desired.endpoints.map((endpoint) => {
+const metricsFromEndpoints = ({ inputs }) => inputs.request.endpoints.map((endpoint) => {
 	const agent = (0,_runner_endpoint_connection_js__WEBPACK_IMPORTED_MODULE_3__/* .endpointAgent */ .f)(endpoint, (0,_certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .endpointTls */ .B6)(inputs));
 	const read = async () => {
 		try {
@@ -37978,7 +38000,7 @@ const collectMetrics = async (run, { verdict, passedFirstProbe, readLatencies },
 	const siteOf = (name) => sites.find(({ member }) => member === name);
 	const links = await (0,poll/* pollUntil */.g)(async () => (0,observe_links/* withRaftStreamPeers */.Hi)(peersInReadings(run, verdict, reusable.pop() ?? (await readAgain())), siteOf), observe_links/* areAllLinked */.Fe, {
 		// An unhealthy cluster has been waited for already.
-		timeoutMs: verdict.healthy ? Math.min(run.inputs.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
+		timeoutMs: verdict.healthy ? Math.min(run.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
 		everyMs: LINK_POLL_MS,
 		signal: run.signal,
 	});
@@ -38019,7 +38041,7 @@ const withNamedRoundTrips = (metrics, peers, tcpRoundTripsMs = []) => {
 	return { ok: true, value: { ...metrics.value, speed: { ...speed, roundTrips } } };
 };
 const peersInReadings = (run, { endpoints, members, healthy }, readings) => {
-	const isByUrl = run.inputs.desired.endpoints.length > 0;
+	const isByUrl = run.desired.endpoints.length > 0;
 	const reports = endpoints.map(({ name, endpoint, memberId }, index) => {
 		const reading = readings[index];
 		const text = reading.ok ? reading.value.text : '';
@@ -38200,7 +38222,7 @@ const latencyMeterOverSsh = ({ members }, sites) => meterOnRoutes(members.map(({
 	const url = site.metricsUrl;
 	return { url, isClientPort: (0,member/* portOf */.HM)(url) === (0,member/* portOf */.HM)(clientUrl), connect: (0,metrics_client/* preconnect */.kZ)(site, CONNECT_MS) };
 }));
-const latencyMeterAtEndpoints = ({ inputs }) => meterOnRoutes(inputs.desired.endpoints.map((url) => ({
+const latencyMeterAtEndpoints = ({ inputs }) => meterOnRoutes(inputs.request.endpoints.map((url) => ({
 	url,
 	isClientPort: true,
 	connect: () => (0,endpoint_connection/* connectToEndpoint */.F)(url, (0,client_tls/* endpointTls */.B6)(inputs)),
@@ -38261,6 +38283,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/cluster/roll/turn.ts
 var turn = __webpack_require__(61077);
 // EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
@@ -38432,6 +38456,7 @@ var sites = __webpack_require__(33680);
 
 
 
+
 const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync'];
 const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
@@ -38439,7 +38464,7 @@ const runningWarnings = (desired, host, discovery) => {
 	const settings = (0,settings_settings/* knownSettings */.Xd)(host, config);
 	const { mismatches } = (0,in_force/* compareWithSettings */.pM)({ settings, sockets: host.sockets, quotaBytes: undefined });
 	const service = host.readings.service.ok ? host.readings.service.value : undefined;
-	const risks = (0,warnings_risks/* riskySettings */.e8)(desired, { ...host, config }, !isOurs);
+	const risks = (0,warnings_risks/* riskySettings */.e8)((0,request/* withLayouts */.E)(desired), { ...host, config }, !isOurs);
 	const openUrls = (0,tls/* listenersBesideMutualTls */.fl)(settings ?? []);
 	const advice = [
 		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
@@ -38477,10 +38502,10 @@ const filesOfOtherRuns = (desired, site) => ({
 	lock: (0,lock/* lockFilePath */.zq)((0,sites/* locksToTake */.Rw)({ desired, sites: [site] })[0].serviceName),
 	turn: (0,turn_marker/* turnMarkerPath */.$O)(site.layout.serviceName, {}),
 });
-const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, sites) => {
+const inspectRunningMembers = async ({ desired, startedAt, locks }, sites) => {
 	const errors = new Map();
 	const replies = await Promise.all(sites.map((site) => Promise.all([
-		(0,host_readings/* inspectMemberHost */.Z)(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}),
+		(0,host_readings/* inspectMemberHost */.Z)(site, locks.size === 0 ? filesOfOtherRuns((0,request/* withLayouts */.E)(desired), site) : {}),
 		readMemberJournal(site),
 	]).then(([host, journal]) => ({
 		...host,
@@ -38538,7 +38563,7 @@ const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, 
 const staysStopped = ({ activeState, downSince, startRefused, unitFileState, }) => activeState === 'failed' ||
 	(activeState === 'inactive' &&
 		(downSince !== undefined || startRefused !== undefined || unitFileState !== 'enabled'));
-const isClusterStopped = async ({ inputs: { desired } }, sites) => {
+const isClusterStopped = async ({ desired }, sites) => {
 	// The search found no running member, so the check could not query one that starts later.
 	if (!sites.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_0__/* .canQuery */ .Nt))
 		return true;
@@ -38583,10 +38608,11 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   h: function() { return /* binding */ findMembers; }
 /* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(92767);
 /* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
 /* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
@@ -38617,9 +38643,11 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 
 
 
+
 const filesMissingOnAllHosts = (layout, replies) => _units_js__WEBPACK_IMPORTED_MODULE_14__/* .NEEDED_FILES */ .Ki.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))));
 const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC) => {
-	const { desired: runDesired, explicitLayout } = initialRun.inputs;
+	const runDesired = (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_15__/* .withLayouts */ .E)(initialRun.desired);
+	const { explicitLayout } = initialRun.inputs;
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(runDesired.layout, unitDir);
 	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(runDesired, sessions[index]), ...reply } : []);
 	const units = await unitsIn(runDesired.layout);
@@ -38649,7 +38677,7 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	return run.group('Find the members', () => searchHosts(run, sessions, hasCopiedTools));
 };
-const mergeLayout = ({ ci, inputs: { desired, explicitLayout } }, unitLayout, missing) => {
+const mergeLayout = ({ ci, desired, inputs: { explicitLayout } }, unitLayout, missing) => {
 	const misplaced = missing.filter(({ key }) => unitLayout[key] !== desired.layout[key]);
 	const wrong = misplaced.filter(({ key }) => key in explicitLayout);
 	if (wrong.length > 0) {
@@ -38666,7 +38694,8 @@ const mergeLayout = ({ ci, inputs: { desired, explicitLayout } }, unitLayout, mi
 	return { ...unitLayout, ...Object.fromEntries(overrides) };
 };
 const searchHosts = async (run, sessions, hasCopiedTools) => {
-	const { desired, explicitLayout } = run.inputs;
+	const { desired } = run;
+	const { explicitLayout } = run.inputs;
 	const hosts = await Promise.all(sessions.map((session) => (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .searchHost */ .r0)(session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, session))));
 	// A health check reports why each member has stopped.
 	const state = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(desired.operation) ? 'running or stopped' : 'running';
@@ -38736,10 +38765,10 @@ const mismatchOfLists = (members, lists) => {
 	const lines = lists.flatMap(({ from, rows }) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .listMismatches */ .rx)(members, rows).map((line) => ({ from, line })));
 	if (lines.length === 0)
 		return undefined;
-	const lacksHost = members.some(({ peerUrl }) => lists.some(({ rows }) => !rows.some((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_15__/* .hasPeerAddress */ .l0)(row, peerUrl))));
+	const lacksHost = members.some(({ peerUrl }) => lists.some(({ rows }) => !rows.some((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_16__/* .hasPeerAddress */ .l0)(row, peerUrl))));
 	return {
 		what: 'the member list does not match hosts',
-		each: (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_16__/* .groupBy */ .$)(lines, ({ line }) => line).map((group) => `according to ${group.map(({ from }) => from).join(', ')}, ${group[0].line}`),
+		each: (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_17__/* .groupBy */ .$)(lines, ({ line }) => line).map((group) => `according to ${group.map(({ from }) => from).join(', ')}, ${group[0].line}`),
 		...(lacksHost
 			? {
 				next: 'run the health operation before you change hosts: a member that has lost its data can start an empty cluster of its own',
@@ -38809,7 +38838,7 @@ const withPortsAndServiceOf = (desired, sampleEtcd) => {
 		etcd: { ...desired.etcd, clientPort: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .portOf */ .HM)(desired.members[0].clientUrl), peerPort },
 	};
 };
-const discoverMember = async ({ inputs: { desired, explicitLayout } }, session, member, etcd) => {
+const discoverMember = async ({ desired, inputs: { explicitLayout } }, session, member, etcd) => {
 	const files = etcd?.running
 		? await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .checkMemberFiles */ .CM)(session, etcd.running.process, (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .filesToCheckForDiscovery */ .CY)(etcd, explicitLayout))
 		: [];
@@ -38828,7 +38857,7 @@ const withSnapshotTool = async (site, { toolsOrReason }) => {
 		? { ...toolsOrReason, programs: { ...toolsOrReason.programs, etcdutl: etcdctl } }
 		: `there is no etcdutl, which is needed to verify a snapshot (install it beside ${etcdctl})`;
 };
-const requireClientTools = ({ ci, inputs: { desired } }, sites) => {
+const requireClientTools = ({ ci, desired }, sites) => {
 	const toolProblems = (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .listOfProblems */ .wV)(sites.flatMap(({ member, discovery }) => discovery?.process && typeof discovery.toolsOrReason === 'string'
 		? { where: member, what: discovery.toolsOrReason }
 		: []));
@@ -39038,7 +39067,7 @@ const readAuthConfig = async (site) => {
 	const name = (0,common_name/* commonNameOf */.K)(site.discovery?.pems.certificate ?? facts.pems.certificate);
 	return (0,client_auth/* authConfigOfRunningMember */.nh)(site.member, name, (0,settings/* knownSettings */.Xd)(facts, site.discovery?.config));
 };
-const startReadingAuth = ({ inputs: { desired } }, sites) => {
+const startReadingAuth = ({ desired }, sites) => {
 	const [queryHost] = (0,gateway/* memberSites */.$f)(desired, sites.filter(as_member/* canQuery */.Nt));
 	const read = async () => queryHost
 		? readAuth(desired, (0,user_calls/* callRunnerOn */.U)(queryHost, observe_users/* READ_USERS */.c4), () => Promise.all(sites.map(readAuthConfig)))
@@ -39046,7 +39075,7 @@ const startReadingAuth = ({ inputs: { desired } }, sites) => {
 	const firstAttempt = read();
 	return () => firstAttempt.then((auth) => (auth && 'unread' in auth ? read() : auth));
 };
-const readAuthFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, endpointCertificates }) => {
+const readAuthFromRunner = ({ desired }, { etcdctl, etcdctlAs, endpointCertificates }) => {
 	const target = { endpoint: desired.endpoints.join() };
 	const runCalls = (calls) => Promise.all(calls.map(({ args, login }) => {
 		const { argv, timeoutMs } = (0,api_etcdctl/* etcdctlCall */.wd)(target, args);
@@ -39055,7 +39084,7 @@ const readAuthFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, endpo
 	return readAuth(desired, runCalls, async () => (await endpointCertificates).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,common_name/* commonNameOf */.K)(certificate))));
 };
 const issueCheckedCertificates = async (run, sites, auth) => {
-	for (const warning of requireNoAuthBypass(run.inputs.desired, auth))
+	for (const warning of requireNoAuthBypass(run.desired, auth))
 		run.ci.warning(warning);
 	await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
@@ -39110,7 +39139,7 @@ var running_members = __webpack_require__(42489);
 
 
 const endpointCollector = (run, { etcdctl, clients, endpointCertificates }) => {
-	const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({
+	const endpoints = run.desired.endpoints.map((endpoint) => ({
 		endpoint,
 		name: '',
 		client: clients.get(endpoint),
@@ -39190,7 +39219,7 @@ var stopped = __webpack_require__(29509);
 const LOGIN_WAIT_MS = 5000;
 const reconnectingCollector = (run, first) => {
 	const { initialRun, logins } = first;
-	const { members } = initialRun.inputs.desired;
+	const { members } = initialRun.desired;
 	// The sessions to hosts that were unreachable when the check began.
 	const lateSessions = [];
 	const pending = new Map();
@@ -39229,7 +39258,7 @@ const reconnectingCollector = (run, first) => {
 		const sessions = members.flatMap((member) => sessionOf(member) ?? []).filter((one) => !one.whyNotRoot);
 		// The check goes on with the hosts that it has if the new ones cannot be used.
 		const found = await (0,for_queries/* findMembers */.h)(initialRun, sessions).catch(() => undefined);
-		const names = run.inputs.desired.members.map(({ name }) => name);
+		const names = run.desired.members.map(({ name }) => name);
 		if (found?.sites.every(({ member }) => names.includes(member)))
 			collector = (0,host_collector/* hostCollector */.k)(run, (sites = found.sites));
 	};
@@ -39240,7 +39269,7 @@ const reconnectingCollector = (run, first) => {
 			if (lateSessions.length > includedLateCount)
 				await includeLateHosts();
 			const probed = await collector.probe();
-			const answers = run.inputs.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : [];
+			const answers = run.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : [];
 			const wasLoginPending = pending.size > 0;
 			const connectAll = () => Promise.all(answers.map(async (answer, index) => connectUnlessPending(answer, index)));
 			const connecting = connectAll();
@@ -39270,6 +39299,8 @@ const reconnectingCollector = (run, first) => {
 var repair_login = __webpack_require__(73223);
 // EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/health/metrics-port.ts
@@ -39346,7 +39377,7 @@ var metrics_client = __webpack_require__(51149);
 
 const POLL_INTERVAL_MS = 1000;
 const metricsPortCollector = (run, hosts, metricsUrl) => {
-	const { members } = run.inputs.desired;
+	const { members } = run.desired;
 	const routes = hosts.map((host) => ({ ...host, metricsUrl }));
 	const clients = routes.map(metrics_client/* keepAliveClient */.KB);
 	const sources = clients.map(({ get }) => (0,metrics_sources/* metricsFromProbe */.IJ)(get));
@@ -39367,7 +39398,7 @@ const metricsPortCollector = (run, hosts, metricsUrl) => {
 		},
 		isRejected: () => hosts.some((host) => host.isRejected()) ||
 			metricsAnswers?.some(({ report }) => !report.ok && report.reason === metrics_port/* NO_FORWARDING */.WM) === true,
-		measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, routes),
+		measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.desired, routes),
 		readDetails: () => Promise.resolve({ members: members.map(() => (0,running_members/* withoutHostReadings */.e)('this needs root')) }),
 	};
 	return {
@@ -39388,11 +39419,12 @@ const metricsPortCollector = (run, hosts, metricsUrl) => {
 
 
 
+
 const healthWithoutRoot = async (run, logins) => {
 	const { sessions } = logins;
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const metricsUrl = namedMetricsUrl(desired) ?? flags/* METRICS_URL */._O;
-	const sites = sessions.map((session) => (0,locate_sites/* makeSite */.KK)(session, desired));
+	const sites = sessions.map((session) => (0,locate_sites/* makeSite */.KK)(session, (0,request/* withLayouts */.E)(desired)));
 	const refusals = (0,failure/* listOfProblems */.wV)(sessions.flatMap(({ member, whyNotRoot }) => whyNotRoot
 		? {
 			where: whyNotRoot.facts.where ?? member,
@@ -39431,7 +39463,7 @@ const namedMetricsUrl = ({ etcd }) => {
 	const [port] = (etcd.metricsUrls ?? []).flatMap((url) => ports.filter((one) => (0,flags/* coversLoopback */.W4)(url, one)));
 	return port === undefined ? undefined : (0,flags/* metricsUrlAt */.u7)(port);
 };
-const requireCheckableWithoutRoot = ({ inputs: { desired } }, sites, refusals) => {
+const requireCheckableWithoutRoot = ({ desired }, sites, refusals) => {
 	const { health, maxSnapshotAgeMs, etcd } = desired;
 	const inputs = Object.entries({
 		'commit-probe': health.commitProbe > 0,
@@ -39508,7 +39540,7 @@ const healthFromRunner = (run) => (0,runner_tools/* withRunnerTools */.cS)(run, 
 	const { etcdctl, endpointCertificates } = tools;
 	await (0,check/* requireHealthy */.FE)(run, endpointCollector(run, tools)).finally(async () => {
 		const members = (await endpointCertificates).map((pems, index) => ({
-			of: run.inputs.desired.endpoints[index],
+			of: run.desired.endpoints[index],
 			certificateDaysLeft: (0,certificate_expiry/* certificateDaysLeft */.oe)([pems], run.startedAt),
 		}));
 		run.progress.statusDetails = { from: 'endpoints', members };
@@ -39520,7 +39552,7 @@ const health = (run) => checkHealth(run).catch((error) => {
 	throw (0,repair_login/* withRootLoginAdvice */.I)(error, run.progress.statusDetails?.from);
 });
 const checkHealth = async (run) => {
-	if (run.inputs.desired.endpoints.length > 0)
+	if (run.desired.endpoints.length > 0)
 		await healthFromRunner(run);
 	else
 		// The first callback checks with root. The second runs instead if the login cannot become root anywhere.
@@ -39528,7 +39560,7 @@ const checkHealth = async (run) => {
 	(0,health_failure/* enforceFailOn */.M)(run);
 };
 const healthWithoutWaiting = (run) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	return health((0,run_run/* withDesired */.Be)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }));
 };
 const healthFromHosts = async (run, connection) => {
@@ -39581,7 +39613,8 @@ const HANDLERS = {
 	'restore-keys': inBothModes(lazily(load_executors/* loadExecutors */.P, 'restoreKeys')),
 	destroy: inBothModes(lazily(load_executors/* loadExecutors */.P, 'destroy')),
 };
-const performOperation = (run, { operation, mode }) => {
+const performOperation = (run) => {
+	const { operation, mode } = run.desired;
 	const modes = HANDLERS[operation];
 	const handler = modes[mode];
 	if (handler === undefined)
@@ -39882,7 +39915,7 @@ const mirrorObjections = (read, reviewed) => {
 /* harmony export */ });
 /* harmony import */ var _runner_archive_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15412);
 
-const obtainRelease = ({ inputs: { desired, secrets }, environment, ci, signal }, { version, ...options }) => (0,_runner_archive_js__WEBPACK_IMPORTED_MODULE_0__/* .obtainArchive */ .CT)({
+const obtainRelease = ({ desired, inputs: { secrets }, environment, ci, signal }, { version, ...options }) => (0,_runner_archive_js__WEBPACK_IMPORTED_MODULE_0__/* .obtainArchive */ .CT)({
 	...options,
 	release: { ...desired.release, version, downloadBaseUrl: secrets.downloadBaseUrl },
 	cacheDir: environment.cacheDir,
@@ -39917,7 +39950,7 @@ const unfinishedRestoreAdvice = (records) => ({
 	why: `a restore is unfinished, so the members at ${peerUrlsInRestoreRecords(records).join(', ')} may be unable to start`,
 	...(records.every(({ phase }) => phase === 'begun') ? _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .CANCEL_OR_FINISH_RESTORE */ .CK : _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .FINISH_COMMITTED_RESTORE */ .Cp),
 });
-const explainUnfinishedRestore = async ({ inputs, signal, progress }, sessions, error) => {
+const explainUnfinishedRestore = async ({ desired, signal, progress }, sessions, error) => {
 	if (signal.aborted || !(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR))
 		return error;
 	// The restore may still be running.
@@ -39929,7 +39962,7 @@ const explainUnfinishedRestore = async ({ inputs, signal, progress }, sessions, 
 	const { why, next, advice } = unfinishedRestoreAdvice(records);
 	const { what, each = [], kinds = [] } = error.facts;
 	// At other ports than those of the inputs, the restore may be that of a second cluster on these hosts.
-	return inputs.desired.members.some(({ peerUrl }) => peerUrlsInRestoreRecords(records).includes(peerUrl))
+	return desired.members.some(({ peerUrl }) => peerUrlsInRestoreRecords(records).includes(peerUrl))
 		? new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, why, next, kinds: [...kinds, 'restore-unfinished'], advice: [advice] })
 		: error.withFacts({ each: [...each, `${why} (${next})`] });
 };
@@ -39954,10 +39987,12 @@ const findUnfinishedRestore = async (sessions) => {
 /* harmony export */ });
 /* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
+/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 /* harmony import */ var _time_live_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9159);
+
 
 
 
@@ -39969,7 +40004,7 @@ const withoutRoutineLines = (ci) => ci.debugging ? ci : { ...ci, info: () => und
 const newRun = (options) => {
 	const { inputs, environment, startedAt, signal, abort, maskSecret } = options;
 	// `status` prints only its table.
-	const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(options.ci) : options.ci;
+	const ci = inputs.request.operation === 'status' ? withoutRoutineLines(options.ci) : options.ci;
 	const phases = new _time_live_js__WEBPACK_IMPORTED_MODULE_4__/* .Phases */ .Vw();
 	const progress = { ...NO_RESULTS, position: 'before its first part' };
 	const activity = (0,_time_live_js__WEBPACK_IMPORTED_MODULE_4__/* .makeActivityReporter */ .zm)((text, ms) => ci.progress(`${text} (${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(ms)} so far)`, ms));
@@ -39980,7 +40015,7 @@ const newRun = (options) => {
 	return {
 		ci,
 		inputs,
-		inputDesired: inputs.desired,
+		desired: (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_5__/* .assumedState */ .K)(inputs.request, inputs.overrides),
 		environment,
 		phases,
 		activity,
@@ -40005,7 +40040,7 @@ const newRun = (options) => {
 };
 const withDesired = (run, desired) => ({
 	...run,
-	inputs: { ...run.inputs, desired },
+	desired,
 });
 const targetsOf = ({ members, endpoints }) => endpoints.length > 0
 	? endpoints.map((endpoint) => ({ name: '', endpoint }))
@@ -40014,10 +40049,10 @@ const buildOutcome = ({ run, startedAt, environment, failure, cancelled, warning
 	...(run?.progress ?? NO_RESULTS),
 	operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isOperationName */ .F)(operation) ? operation : 'deploy',
 	...(clusterName !== undefined && { clusterName }),
-	targets: run && targetsOf(run.inputs.desired),
+	targets: run && targetsOf(run.desired),
 	healthy: failure === undefined && run?.progress.verdict?.healthy === true,
-	...(run?.progress.verdict && { verdict: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .reportedVerdict */ .ru)(run.progress.verdict) }),
-	destroy: run?.inputs.desired.destroy,
+	...(run?.progress.verdict && { verdict: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .reportedVerdict */ .ru)(run.progress.verdict) }),
+	destroy: run?.desired.destroy,
 	failure: failure === undefined ? undefined : (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .failureFacts */ ._2)(failure),
 	service: failure === undefined ? undefined : run?.progress.service,
 	cancelled: cancelled && failure !== undefined,
@@ -40285,7 +40320,8 @@ var release_archive = __webpack_require__(79371);
 
 
 const withRunnerTools = async (run, work) => {
-	const { desired, secrets } = run.inputs;
+	const { desired } = run;
+	const { secrets } = run.inputs;
 	const binary = await findTool(run, 'etcdctl');
 	await (0,promises_.mkdir)(run.environment.tempDir, { recursive: true });
 	const tempDir = await (0,promises_.mkdtemp)((0,external_node_path_.join)(run.environment.tempDir, clean_up/* CERTIFICATE_DIR_PREFIX */.F0));
@@ -40329,7 +40365,7 @@ const sampleLocalKeys = async (path, dbSize) => {
 	});
 };
 const findSnapshotReader = async (run) => {
-	const binary = await findTool(run, (0,data/* snapshotTool */.xz)(run.inputs.desired.release.version || release/* RECOMMENDED_VERSION */.zG));
+	const binary = await findTool(run, (0,data/* snapshotTool */.xz)(run.desired.release.version || release/* RECOMMENDED_VERSION */.zG));
 	return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs);
 };
 const findTool = (run, tool) => run.group(`Find ${tool}`, async () => {
@@ -40342,7 +40378,7 @@ const findTool = (run, tool) => run.group(`Find ${tool}`, async () => {
 		return found;
 	}
 	// The binaries of any supported release work with any member.
-	const version = run.inputs.desired.release.version || release/* RECOMMENDED_VERSION */.zG;
+	const version = run.desired.release.version || release/* RECOMMENDED_VERSION */.zG;
 	const why = found === undefined ? `no ${tool} on PATH` : `${found} cannot be used (${unusable})`;
 	run.ci.info(`${why}: using the one from etcd ${version}`);
 	const arch = (0,release/* archOfMachine */.J4)(MACHINES[process.arch] ?? process.arch, 'this machine');
@@ -40373,11 +40409,13 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
-var desired = __webpack_require__(90672);
+var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
@@ -40461,14 +40499,15 @@ var run_run = __webpack_require__(19240);
 
 
 
+
 const withSessions = async (run, work) => {
-	const members = (0,desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
+	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.desired);
 	const sessions = await connectToHosts(run, async (options) => {
 		const opened = await (0,first_connection/* retryingOpener */.Uh)(run, members, options, 'all')();
 		if (opened.failures.length === 0)
 			return opened.sessions;
 		await (0,first_connection/* closeSessions */.MK)(opened.sessions);
-		const { operation } = run.inputs.desired;
+		const { operation } = run.desired;
 		const suggestsWait = operation === 'deploy' && run.inputs.waitForHostsMs === 0;
 		const lostAdvice = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation];
 		const advised = opened.failures.map((failure) => withMoreAdvice(failure, [
@@ -40492,7 +40531,7 @@ const withMoreAdvice = (failure, advice) => failure instanceof src_failure/* Fai
 	})
 	: failure;
 const withReachableHosts = async (run, work, withoutRoot) => {
-	const { members, operation } = run.inputs.desired;
+	const { members, operation } = run.desired;
 	let failures = new Map();
 	const sessions = await connectToHosts(run, async (options) => {
 		const open = (0,first_connection/* retryingOpener */.Uh)(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any');
@@ -40516,10 +40555,10 @@ const withReachableHosts = async (run, work, withoutRoot) => {
 		: work(all.filter(isRootSession), forCleanup.filter(isRootSession), { sessions: all, failures, logIn }));
 };
 const isRootSession = ({ whyNotRoot }) => whyNotRoot === undefined;
-const warnOfSudoLogs = ({ ci, inputs }, sessions) => {
-	if (['health', 'status', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser)
+const warnOfSudoLogs = ({ ci, desired, inputs }, sessions) => {
+	if (['health', 'status', 'snapshots'].includes(desired.operation) && !desired.etcdUser)
 		return;
-	const loggingHosts = (0,desired/* stayingAndLeavingMembers */.KB)(inputs.desired).flatMap(({ name, ssh: { user } }) => {
+	const loggingHosts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap(({ name, ssh: { user } }) => {
 		const streams = sessions.find(({ member }) => member === name)?.sudoRecords;
 		return streams ? { name, user, streams } : [];
 	});
@@ -40529,7 +40568,7 @@ const warnOfSudoLogs = ({ ci, inputs }, sessions) => {
 		ci.warning((0,sudo_log/* sudoLogWarning */.Ao)(names, user, streams, inputs.secrets.sudoPassword !== ''));
 	}
 };
-const connectToHosts = (run, open) => run.group(`Connect to ${(0,src_text/* count */.U9)((0,desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired).length, 'host')} over SSH`, async () => {
+const connectToHosts = (run, open) => run.group(`Connect to ${(0,src_text/* count */.U9)((0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.desired).length, 'host')} over SSH`, async () => {
 	const opening = openSessionsWithDebugLog(run, open);
 	try {
 		const opened = await (0,abort/* untilAborted */.Eu)(opening, run.signal);
@@ -40573,7 +40612,7 @@ const useAndClose = async (run, opened, work) => {
 			await closing;
 	}
 };
-const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, environment, }) => ({
+const sshOptions = ({ ci, desired, inputs: { secrets, commands, keyring }, environment, }) => ({
 	auth: {
 		privateKey: secrets.sshPrivateKey,
 		passphrase: secrets.sshPassphrase,
@@ -40585,7 +40624,7 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, envir
 	knownHosts: desired.ssh.knownHosts,
 	hostKeyChecking: desired.ssh.hostKeyChecking,
 	jumps: desired.ssh.jumps,
-	firstCommand: (0,units/* unitQuery */.jT)(desired),
+	firstCommand: (0,units/* unitQuery */.jT)((0,request/* withLayouts */.E)(desired)),
 	...(commands.sshProxy !== '' && {
 		proxy: {
 			command: commands.sshProxy,
@@ -40621,7 +40660,7 @@ const newRunLock = (run, wanted) => {
 		run: run.environment.runUrl || 'a run from a command line',
 		actor: run.environment.actor,
 		since: run.startedAt.toISOString(),
-		operation: run.inputDesired.operation,
+		operation: run.inputs.request.operation,
 	};
 	let held;
 	let isHeld = false;
@@ -40658,7 +40697,7 @@ const lostLockFailure = ({ session: { member, target }, serviceName }) => new Lo
 	nextRun: {},
 });
 const withLocatedMembers = (initialRun, work, withoutRoot) => {
-	const { operation, mode } = initialRun.inputs.desired;
+	const { operation, mode } = initialRun.desired;
 	const { hosts, locks } = operations/* OPERATIONS */.xb[operation];
 	const findAndWork = async (opened, openedForCleanup, logins) => {
 		const located = await (0,for_queries/* findMembers */.h)(initialRun, opened).catch(async (error) => {
@@ -45588,4 +45627,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

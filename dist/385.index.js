@@ -582,7 +582,7 @@ const readInitRequest = async (commandLine, environment) => {
 		dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`);
 	const givenInputs = { ...withAnswers, ...login?.texts };
 	(0,secrets/* secretTexts */.V)((name) => givenInputs[name] ?? '').forEach(environment.maskSecret);
-	const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).desired.members;
+	const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).request.members;
 	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
 		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
 		: []);
@@ -1179,6 +1179,8 @@ const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, input
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
@@ -1418,6 +1420,7 @@ const certificateLifetimeInputs = ({ certificates }, { files }) => {
 
 
 
+
 const NEW_CLUSTER = {
 	'bin-dir': '/usr/local/bin',
 	'ca-dir': '/etc/etcd/pki',
@@ -1485,7 +1488,11 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 		plan,
 	};
 };
-const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* createMemberFinder */.T)({ inputs, ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
+const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* createMemberFinder */.T)({
+	inputs,
+	desired: (0,request/* assumedState */.K)(inputs.request),
+	ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) },
+}, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
 const caForNewCluster = async (given, { maskSecret }) => {
 	if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
 		return {};
@@ -1499,7 +1506,7 @@ const detectClusterInputs = async (given, sessions, environment) => {
 		user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
 		port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
 	};
-	const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired;
+	const requested = (0,request/* assumedState */.K)(parseAfterLogin(() => parseForSurvey(given, env)).request);
 	const factsRequest = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] };
 	const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
 		const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName };
@@ -1654,7 +1661,7 @@ const surveyAndWriteFiles = async (answers, environment) => {
 		...parseForSurvey(withInheritedLogin(answers.givenInputs, answers.inherited), env),
 		...(keyring && { keyring }),
 	};
-	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
+	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.request.members.length, 'host')} (read-only).`);
 	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, environment);
 	const request = {
 		...answers,
@@ -1814,8 +1821,8 @@ const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, prin
 
 
 
-const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
-	const { members, ssh } = desired;
+const logInConfirmingHostKeys = async ({ request, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
+	const { members, ssh } = request;
 	const auth = {
 		privateKey: secrets.sshPrivateKey,
 		passphrase: secrets.sshPassphrase,
@@ -2614,4 +2621,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

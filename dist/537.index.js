@@ -286,7 +286,7 @@ var credentials = __webpack_require__(82759);
 const requireDeployToPass = async (run, observed, plan) => {
 	requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(plan));
 	const { missingKeyWarning } = run.inputs;
-	if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
+	if (missingKeyWarning && needsSigner(run, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
 		run.ci.warning(missingKeyWarning);
 	requireNoAlarms(observed, plan);
 	if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
@@ -323,10 +323,10 @@ const prefetchReleases = async (run, plan, { observed, next, state }) => {
 		throw (0,context/* withState */.Q2)(error, state);
 	}));
 };
-const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
+const requireCaInputs = ({ desired, inputs, progress }, { hosts }, stages = []) => {
 	const problems = [
 		(0,adopted/* runsWithoutCa */.PZ)(hosts) ? undefined : inputs.missingCa,
-		needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+		needsSigner({ desired }, hosts, stages) ? inputs.missingKey : undefined,
 	].filter((problem) => problem !== undefined);
 	if (problems.length === 0)
 		return;
@@ -334,11 +334,11 @@ const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
 		progress.hasInvalidInput = true;
 	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, failure/* NOTHING_CHANGED */.Dh.state));
 };
-const needsSigner = (inputs, hosts, stages) => {
-	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(inputs.desired, host));
+const needsSigner = ({ desired }, hosts, stages) => {
+	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(desired, host));
 	return (!hasAdoptedMember ||
 		(0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 ||
-		(0,credentials/* testsCertificateLogins */.n)({ inputs }, stages));
+		(0,credentials/* testsCertificateLogins */.n)({ desired }, stages));
 };
 const MAX_ATTEMPTS = 3;
 const createLoopGuard = () => {
@@ -356,6 +356,8 @@ const createLoopGuard = () => {
 	};
 };
 
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/time/abort.ts
@@ -363,12 +365,13 @@ var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
 
 
+
 const MAX_OBSERVATIONS = 4;
 const RETRY_MS = 2000;
 const observeUntilUnblocked = async (observe) => {
 	const first = await observe();
 	const { ci, signal, startedAt: now } = first.run;
-	return retryWhileBlocked(first, ({ run, observed }) => (0,make_plan/* planRun */.nY)(run.inputs.desired, observed, { now }).plan.kind === 'blocked', async () => {
+	return retryWhileBlocked(first, ({ run, observed }) => (0,make_plan/* planRun */.nY)((0,request/* withLayouts */.E)(run.desired), observed, { now }).plan.kind === 'blocked', async () => {
 		ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
 		await (0,abort/* pause */.v7)(RETRY_MS, signal);
 		return observe();
@@ -406,7 +409,7 @@ var known_changes = __webpack_require__(7726);
 
 
 
-const withAuthenticationStatus = async ({ inputs: { desired } }, sites, observed, draft) => {
+const withAuthenticationStatus = async ({ desired }, sites, observed, draft) => {
 	const changesVersion = draft.kind === 'ready' && (0,plan_plan/* stepsIn */.FZ)(draft).some(({ upgrade }) => upgrade);
 	if (!changesVersion || (0,known_changes/* isAuthenticationOn */.Y)(observed) !== undefined)
 		return observed;
@@ -439,16 +442,16 @@ var steps = __webpack_require__(14780);
 
 
 
-const clientLockoutCaveat = ({ inputs }, observed, plan) => {
+const clientLockoutCaveat = ({ desired }, observed, plan) => {
 	if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
 		return 'etcd does not report which CA they use';
-	if ((0,steps/* pendingTlsSteps */.mK)(inputs.desired, observed).includes('close'))
+	if ((0,steps/* pendingTlsSteps */.mK)(desired, observed).includes('close'))
 		return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
 	const enablesAuthentication = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
 	return enablesAuthentication && observed.cluster ? 'etcd does not report whether they log in' : undefined;
 };
 const logConnectedClients = async (run, sites, caveat) => {
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const { members } = desired;
 	const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((found) => ({ member: site.member, found, why: 'ss is not installed' }), (error) => ({ member: site.member, found: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
 	run.ci.info(`Clients connected now (${caveat}):`);
@@ -472,14 +475,14 @@ var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/first-stage.ts
 
 
-const withSparedMember = ({ inputs }, observed, previous) => {
+const withSparedMember = ({ desired }, observed, previous) => {
 	const sparedMember = previous?.sparedMember ?? observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
-	return inputs.desired.stopAfter === undefined || sparedMember === undefined
+	return desired.stopAfter === undefined || sparedMember === undefined
 		? observed
 		: { ...observed, sparedMember };
 };
 const withApprovedMembers = (run, proposal) => {
-	const { stopAfter, mode, expectPlan, members } = run.inputs.desired;
+	const { stopAfter, mode, expectPlan, members } = run.desired;
 	if (stopAfter === undefined || (mode === 'do' && expectPlan === ''))
 		return proposal;
 	const others = members.map(({ name }) => {
@@ -575,7 +578,7 @@ const showUpgradeEvidence = async (run, sites, observed, draft) => {
 	const histories = observed.histories ?? (0,staged_settings/* historiesOfUpdatedMembers */.CM)(observed, pending);
 	if (histories.length === 0)
 		return;
-	const { desired } = run.inputs;
+	const { desired } = run;
 	const members = currentMembers(desired, observed);
 	const singleCheck = (0,run_run/* withDesired */.Be)(run, {
 		...desired,
@@ -688,7 +691,7 @@ const checkTlsServed = async (site, { clientUrl }) => {
 	const status = await (0,query/* queryEndpoint */._L)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, query/* STATUS */.XQ);
 	return { problems: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
 };
-const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
+const requireRequestedTls = async ({ ci, progress, desired }, sites, observed) => {
 	const { tls } = desired;
 	if (tls === undefined)
 		return;
@@ -737,7 +740,7 @@ const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites,
 
 const planStep = async (observation, previous) => {
 	const { run, sites } = observation;
-	const { operation, mode } = run.inputs.desired;
+	const { operation, mode } = run.desired;
 	requireCaInputs(run, observation.observed);
 	const seen = withSparedMember(run, observation.observed, previous);
 	const draft = (0,decide/* planFrom */.MI)(run, seen);
@@ -837,8 +840,8 @@ const planAndShow = async (observation) => {
 	await requireDeployToPass(observation.run, observation.observed, decision.plan);
 	return decision;
 };
-const recordRemaining = ({ inputs, progress }, { remaining = [], openEnd }) => {
-	if (inputs.desired.operation === 'deploy' && openEnd === undefined)
+const recordRemaining = ({ desired, progress }, { remaining = [], openEnd }) => {
+	if (desired.operation === 'deploy' && openEnd === undefined)
 		progress.remaining = remaining;
 };
 const planOrFinishDeploy = async (planning, begin) => {
@@ -848,7 +851,7 @@ const planOrFinishDeploy = async (planning, begin) => {
 		const { plan, target } = await planAndShow(observation);
 		if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(observation.observed))
 			return;
-		const run = (0,run_run/* withDesired */.Be)(begin(), { ...observation.run.inputs.desired, mode: 'do' });
+		const run = (0,run_run/* withDesired */.Be)(begin(), { ...observation.run.desired, mode: 'do' });
 		run.progress.before = planning.progress.before;
 		const sameObservation = () => Promise.resolve({ ...observation, run });
 		await (0,why_it_failed/* withFailureExplained */.jz)(run, observation.sites, () => deploy(run, (_, work) => work(sameObservation)));
@@ -866,6 +869,7 @@ const planOrFinishDeploy = async (planning, begin) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   lostQuorumAdvice: function() { return /* binding */ lostQuorumAdvice; }
 /* harmony export */ });
+/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80730);
 /* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
@@ -876,17 +880,18 @@ const planOrFinishDeploy = async (planning, begin) => {
 
 
 
-const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { hostsDenyingLogin = [] } }, sites, { each = [], kinds = [] }) => {
+
+const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLogin = [] } }, sites, { each = [], kinds = [] }) => {
 	const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
 	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
-	const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
+	const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)((0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_5__/* .withLayouts */ .E)(desired), observed, startedAt);
 	if (started.length > 0) {
 		return {
 			next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
 			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .advisedRun */ .oF)('deploy'),
 		};
 	}
-	const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)(desired, observed);
+	const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)((0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_5__/* .withLayouts */ .E)(desired), observed);
 	if (options.length === 0)
 		return {};
 	// The options would treat these members as lost, and a rebuild without them risks a split brain.
@@ -909,4 +914,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

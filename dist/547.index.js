@@ -221,8 +221,8 @@ const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, prin
 
 
 
-const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
-	const { members, ssh } = desired;
+const logInConfirmingHostKeys = async ({ request, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
+	const { members, ssh } = request;
 	const auth = {
 		privateKey: secrets.sshPrivateKey,
 		passphrase: secrets.sshPassphrase,
@@ -457,6 +457,8 @@ __webpack_require__.d(__webpack_exports__, {
   performOnConfiguredCluster: function() { return /* binding */ performOnConfiguredCluster; }
 });
 
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
 var operations = __webpack_require__(20665);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -500,6 +502,7 @@ var question = __webpack_require__(47170);
 
 
 
+
 const ANY_CLUSTER_ID = '1';
 const mayNeedApproval = (desired, setByInvocation) => {
 	if (desired.mode === 'plan')
@@ -511,12 +514,12 @@ const mayNeedApproval = (desired, setByInvocation) => {
 };
 const performAfterApproval = async (inputs, approval) => {
 	const { setByInvocation, start } = approval;
-	const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.desired) : '';
-	const requested = withConfirm(inputs.desired, givenConfirm);
+	const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.request) : '';
+	const requested = (0,request/* assumedState */.K)(inputs.request, { confirm: givenConfirm });
 	const log = logWithoutRepeats(approval.ci);
-	const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first);
+	const planning = start({ ...inputs, overrides: { confirm: givenConfirm, mode: 'plan' } }, log.first);
 	if (requested.operation !== 'deploy')
-		await (0,operations/* performOperation */.R)(planning, planning.inputs.desired);
+		await (0,operations/* performOperation */.R)(planning);
 	// `planOrFinishDeploy` returns true if it has finished the deploy itself, because there was nothing to ask.
 	else if (await (await (0,lazy/* loadDeploy */.u)()).planOrFinishDeploy(planning, () => start(inputs, log.second)))
 		return;
@@ -532,11 +535,11 @@ const performAfterApproval = async (inputs, approval) => {
 		log.markShown((0,lines/* planTitle */.KS)(plan, approval.clusterName));
 	}
 	const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '');
-	const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest };
+	const overrides = { confirm, expectPlan: requested.expectPlan || planDigest };
 	// `openEnd` is set if the plan cannot show what follows its last step.
 	const promptsOnNewPlan = requested.expectPlan === '' && plan.openEnd !== undefined;
-	const applying = start({ ...inputs, desired: approved, promptsOnNewPlan }, log.second);
-	await (0,operations/* performOperation */.R)(applying, requested).catch((error) => {
+	const applying = start({ ...inputs, overrides, promptsOnNewPlan }, log.second);
+	await (0,operations/* performOperation */.R)(applying).catch((error) => {
 		if (requested.expectPlan !== '' || !isNotApproved(error))
 			throw error;
 		if (!promptsOnNewPlan || !applying.progress.changed)
@@ -557,11 +560,6 @@ const performRest = async (inputs, approval, earlier) => {
 	});
 };
 const confirmValue = ({ destroy, restore }) => (destroy ?? restore)?.confirm ?? '';
-const withConfirm = (desired, confirm) => ({
-	...desired,
-	...(desired.destroy && { destroy: { ...desired.destroy, confirm } }),
-	...(desired.restore && { restore: { ...desired.restore, confirm } }),
-});
 const deletesMoreThanUsual = ({ stages }, { recorded: planFacts }, setByInvocation) => {
 	if (setByInvocation.includes('remove-old-data') && (0,stage/* membersIn */.Jp)(stages, 'remove-old-data').length > 0)
 		return true;
@@ -637,6 +635,7 @@ var found_inputs = __webpack_require__(35993);
 
 
 
+
 const performOnConfiguredCluster = async (job) => {
 	const { source, isApproved, start } = job;
 	const { setByInvocation } = source;
@@ -644,8 +643,8 @@ const performOnConfiguredCluster = async (job) => {
 	const asksForId = !isApproved && source.read('operation') === 'destroy' && !setByInvocation.includes('confirm');
 	const read = (name) => asksForId && name === 'confirm' ? ANY_CLUSTER_ID : source.read(name);
 	const { inputs, log } = await (0,found_inputs.readWithFoundKeys)({ ...job, source: { ...source, read } });
-	if (isApproved || !mayNeedApproval(inputs.desired, setByInvocation))
-		return (0,operations/* performOperation */.R)(start(inputs, log), inputs.desired);
+	if (isApproved || !mayNeedApproval((0,request/* assumedState */.K)(inputs.request, inputs.overrides), setByInvocation))
+		return (0,operations/* performOperation */.R)(start(inputs, log));
 	return performAfterApproval(inputs, { ...job, ci: log, setByInvocation, prompt: (0,question/* processPrompt */.K)() });
 };
 
@@ -741,7 +740,7 @@ var sessions = __webpack_require__(62853);
 
 const STATUS_MS = 2000;
 const runUsersEtcdctl = async (run, call, streams) => {
-	const { endpoints } = run.inputs.desired;
+	const { endpoints } = run.desired;
 	if (endpoints.length > 0) {
 		return (0,runner_tools/* withRunnerTools */.cS)(run, async ({ etcdctl, attach }) => {
 			const endpoint = call.endpoints ?? endpoints.join(',');
@@ -784,7 +783,7 @@ const firstServing = async ({ ci }, candidates) => {
 	ci.warning(`no member sees a leader; etcdctl runs on ${chosen.site.member}`);
 	return chosen;
 };
-const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoints) => {
+const requireExpectedCluster = async ({ desired }, etcdctl, endpoints) => {
 	const expected = desired.health.expectClusterId;
 	if (expected === '')
 		return;
@@ -1269,7 +1268,7 @@ const workflowKeyCheck = (invocation) => {
 	};
 	return { checkNewHosts, warnings };
 };
-const splitHosts = ({ inputs: { desired } }, plan, { hosts }, { cluster }) => {
+const splitHosts = ({ desired }, plan, { hosts }, { cluster }) => {
 	const isKnown = ({ name }) => hosts.some(({ member, hasMemberData, destroyed }) => member === name && (hasMemberData || destroyed));
 	// The key is authorized after the first deploy, so only a cluster that is created again is checked.
 	const startsAgain = cluster?.values.get('cluster-state')?.text === 'existing';
@@ -1280,7 +1279,7 @@ const splitHosts = ({ inputs: { desired } }, plan, { hosts }, { cluster }) => {
 	const present = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter((member) => isKnown(member) && !added.includes(member));
 	return { added, present };
 };
-const mustGoOn = ({ inputs: { desired }, progress }, plan, { cluster }) => desired.operation === 'restore' ||
+const mustGoOn = ({ desired, progress }, plan, { cluster }) => desired.operation === 'restore' ||
 	desired.forceNewCluster !== undefined ||
 	cluster === undefined ||
 	(0,plan_plan/* bringsMembersBack */.U1)(plan) ||
@@ -1292,7 +1291,7 @@ const worksOnAny = async (members, loginProblem) => {
 	return false;
 };
 const keyPathOf = ({ folder }) => (0,external_node_path_.join)(folder, key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']);
-const findWorkflowKey = async ({ inputs: { desired }, environment, maskSecret }) => {
+const findWorkflowKey = async ({ desired, environment, maskSecret }) => {
 	const { env } = process;
 	const addresses = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ address }) => address);
 	const { records } = (0,saved_keys/* findKeyRecords */.tu)(addresses, desired.certificates.caPem, env);
@@ -1327,7 +1326,7 @@ const tryLogin = async (run, member, target, keys) => {
 		return (0,failure/* errorClause */.Y7)(error);
 	}
 };
-const authorizeCommand = ({ inputs: { desired, commands } }, target, record, { source: { clustersFile, cluster }, flags }) => {
+const authorizeCommand = ({ desired, inputs: { commands } }, target, record, { source: { clustersFile, cluster }, flags }) => {
 	const pathsIn = (text = '', directory = '.') => (0,chosen_cluster/* referencedFiles */.Rc)(text).map((path) => (0,external_node_path_.resolve)(directory, (0,tilde/* expandTilde */.X)(path.trim(), process.env)));
 	const flagPaths = (name) => pathsIn(flags.get(name)?.join('\n'));
 	const [knownHosts] = [
@@ -1792,7 +1791,7 @@ const mergeByTime = async function* (streams, maxWaitMs) {
 
 const FOLLOW_WAIT_MS = 250;
 const printLogs = async (run, options, print) => {
-	const all = run.inputs.desired.members;
+	const all = run.desired.members;
 	if (all.length === 0)
 		throw new src_failure/* Failure */.HR({ what: 'logs reads the journals over SSH', next: 'set hosts instead of endpoints' });
 	// A name that only an adopted member's host knows needs a search of all hosts.
@@ -2423,7 +2422,7 @@ const openRun = async (commandLine, context) => {
 		: { inputs: parse(source, undefined), log: ci };
 	for (const warning of inputs.warnings)
 		ci.warning(warning);
-	(0,_run_pull_request_js__WEBPACK_IMPORTED_MODULE_10__/* .requireReviewedDestinations */ .E)(inputs.desired, source, env);
+	(0,_run_pull_request_js__WEBPACK_IMPORTED_MODULE_10__/* .requireReviewedDestinations */ .E)(inputs.request, source, env);
 	return (0,_run_run_js__WEBPACK_IMPORTED_MODULE_11__/* .newRun */ .uH)({
 		...context,
 		ci: log,
@@ -2438,4 +2437,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

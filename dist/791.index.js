@@ -16369,12 +16369,12 @@ var locate_sites = __webpack_require__(33680);
 
 const isUnchosenEventsEtcd = (etcd, { serviceName, peerPort, clientPort }) => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner);
 const observeAdopted = async (run, sessions, criteria) => {
-	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
+	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.desired);
 	const searched = await Promise.all(members.map(async (member, index) => {
 		const host = await (0,locate_search/* searchHost */.r0)(sessions[index], member);
 		return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, criteria)) };
 	}));
-	const runDesired = run.inputs.desired;
+	const runDesired = run.desired;
 	const { operation, etcd } = runDesired;
 	const matching = (0,choose_cluster/* chooseCluster */.mV)(searched, criteria, 'running or stopped');
 	if (matching.kind === 'several' ||
@@ -16437,7 +16437,7 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (serviceName === undefined || (0,found_start/* startsContainer */.bW)(etcd))
 		return { ...memberAndName(etcd), discovery: await (0,locate_search/* discoverMember */.An)(run, session, member, container) };
 	const service = await (0,find_etcds/* readService */.uS)(session, serviceName);
-	if (service === undefined || (0,old_unit/* keepsOurUnit */.NP)(run.inputs.desired, service))
+	if (service === undefined || (0,old_unit/* keepsOurUnit */.NP)(run.desired, service))
 		return memberAndName(etcd);
 	const withFiles = async (before, wanted) => {
 		const privileges = etcd.running?.process ?? service.privileges;
@@ -16445,7 +16445,7 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 		return { ...before, files: [...before.files, ...files] };
 	};
 	// With `layout: own` the inputs say where the files must go, and not where they are.
-	const knownPaths = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout;
+	const knownPaths = run.desired.migrateLayout ? {} : run.inputs.explicitLayout;
 	// The config file is read first, because it names the other files.
 	const withoutFiles = { etcd, service, files: [] };
 	const withConfig = await withFiles(withoutFiles, (0,adopted_layout/* configFilesToCheck */.FO)(withoutFiles));
@@ -16453,7 +16453,7 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, knownPaths);
 	return { ...memberAndName((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
 };
-const desiredForAdoptedCluster = ({ inputs: { desired, explicitLayout } }, hosts, sampleEtcd, memberList) => {
+const desiredForAdoptedCluster = ({ desired, inputs: { explicitLayout } }, hosts, sampleEtcd, memberList) => {
 	const rowsFromHosts = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
 	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...memberList.filter(({ name }) => name !== ''), ...rowsFromHosts]);
 	const atPorts = (0,locate_search/* withPortsAndServiceOf */.Sh)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), sampleEtcd);
@@ -16491,7 +16491,7 @@ var units = __webpack_require__(58111);
 
 
 const createMemberFinder = (run, sessions) => {
-	let runDesired = run.inputs.desired;
+	let runDesired = run.desired;
 	let lastFound;
 	// What to search the hosts for, if the members are in another tool's layout or in an earlier one of ours.
 	let criteria;
@@ -16590,4 +16590,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -367,9 +367,10 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 
 
 
-const testsCertificateLogins = ({ inputs }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword);
+const testsCertificateLogins = ({ desired }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (desired.users ?? []).some((user) => !user.usesPassword);
 const issueTestPair = async (run, { name, usesPassword }) => {
-	const { authority, issuer, desired } = run.inputs;
+	const { desired } = run;
+	const { authority, issuer } = run.inputs;
 	if (issuer) {
 		const request = {
 			subject: (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .clientSubject */ .i1)(name, usesPassword),
@@ -385,7 +386,8 @@ const issueTestPair = async (run, { name, usesPassword }) => {
 	return pair;
 };
 const credentialsFor = async (run, stages, state) => {
-	const { desired, secrets } = run.inputs;
+	const { desired } = run;
+	const { secrets } = run.inputs;
 	const needsPairs = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 &&
 		desired.members.some(({ clientUrl }) => clientUrl.startsWith('https:'));
 	const credentials = [];
@@ -415,6 +417,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
 var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
@@ -594,11 +598,12 @@ var expected_plan = __webpack_require__(12346);
 
 
 
-const planFrom = ({ inputs, startedAt }, observed) => 
+
+const planFrom = ({ desired, startedAt }, observed) => 
 // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
-(0,make_plan/* planRun */.nY)(inputs.desired, observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
+(0,make_plan/* planRun */.nY)((0,request/* withLayouts */.E)(desired), observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
 const decideNextStep = (run, observed, previous, proposal = planFrom(run, observed)) => {
-	const runDesired = run.inputs.desired;
+	const runDesired = run.desired;
 	const { plan, target } = proposal;
 	if (plan.kind === 'blocked') {
 		publishPlan(run, observed, proposal);
@@ -660,16 +665,16 @@ const publishPlan = (run, observed, proposal) => {
 	const { ci, inputs, progress, startedAt } = run;
 	const { target } = proposal;
 	// `origins` says where each input was set, such as a line of etcd-clusters.yml.
-	const { desired: runDesired, origins } = inputs;
+	const runDesired = (0,request/* withLayouts */.E)(run.desired);
 	const withNotices = (0,host_notices/* withHostNotices */.m)(proposal.plan, runDesired, observed);
-	const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins });
+	const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins: inputs.origins });
 	progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
 	progress.planContext = (0,outlook/* planContext */.nV)(runDesired, observed, progress.restored?.snapshot.size);
 	progress.recorded = (0,record/* recordFacts */.rO)(runDesired, observed, startedAt); // For `etcd-deploy replay`.
 	for (const line of proposal.logLines)
 		ci.info(line);
 	const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
-	const versionOrigin = origins?.['version'];
+	const versionOrigin = inputs.origins?.['version'];
 	if (plan.kind === 'blocked' && versionOrigin && (0,upgrade/* staleVersionAdvice */.Gd)(runDesired.release.version, running))
 		ci.info(`version comes from ${versionOrigin}`);
 	// If `version` is set, its validation has already printed this warning.
@@ -713,6 +718,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
+// EXTERNAL MODULE: ./src/cluster/request.ts
+var request = __webpack_require__(92767);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts
@@ -723,31 +730,31 @@ var deletions = __webpack_require__(5516);
 var canonical_json = __webpack_require__(77552);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-origin.ts
 
-const digestOrigin = (inputs, etcdDeployVersion) => ({
+const digestOrigin = (request, etcdDeployVersion) => ({
 	release: (0,canonical_json/* hashOf */.q)(etcdDeployVersion),
-	version: (0,canonical_json/* hashOf */.q)(inputs.release.version),
-	hosts: (0,canonical_json/* hashOf */.q)([inputs.members.map(hostLine), inputs.leaving?.map(hostLine)]),
-	otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(inputs)),
+	version: (0,canonical_json/* hashOf */.q)(request.release.version),
+	hosts: (0,canonical_json/* hashOf */.q)([request.members.map(hostLine), request.leaving?.map(hostLine)]),
+	otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(request)),
 });
 const hostLine = ({ name, address, peer, listen }) => ({ name, address, peer, listen });
-const otherInputs = (inputs) => {
-	const { release, etcd, certificates, snapshot, restore } = inputs;
+const otherInputs = (request) => {
+	const { release, etcd, certificates, snapshot, restore } = request;
 	return {
-		operation: inputs.operation,
+		operation: request.operation,
 		archives: [release.archiveSha256, release.downloadBaseUrl],
 		etcd: { ...etcd, clusterState: undefined },
 		certificates: { ...certificates, issuerPem: undefined, clients: undefined },
 		snapshot: { ...snapshot, download: undefined, encryptTo: undefined, verify: undefined },
 		// A file on the runner may have another path in each job.
 		restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
-		restore: [restore?.keys, restore?.overwrite, restore?.leases, inputs.cancelRestore],
-		layout: [inputs.layout, inputs.unsetInputs, inputs.migrateLayout, inputs.moveData],
-		access: [inputs.tls, inputs.users, inputs.authentication],
-		members: [inputs.prune, inputs.forceNewCluster?.member],
-		removals: [inputs.removeOldDataMs, inputs.destroy?.removeData],
-		reboot: inputs.reboot?.when,
-		defrag: inputs.defrag,
-		stopAfter: restore ? undefined : inputs.stopAfter,
+		restore: [restore?.keys, restore?.overwrite, restore?.leases, request.cancelRestore],
+		layout: [request.requestedLayout, request.unsetInputs, request.migrateLayout, request.moveData],
+		access: [request.tls, request.users, request.authentication],
+		members: [request.prune, request.forceNewCluster?.member],
+		removals: [request.removeOldDataMs, request.destroy?.removeData],
+		reboot: request.reboot?.when,
+		defrag: request.defrag,
+		stopAfter: restore ? undefined : request.stopAfter,
 	};
 };
 
@@ -763,9 +770,10 @@ var plan_users = __webpack_require__(28112);
 
 
 
-const digestOfRun = ({ inputs, inputDesired }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { runDesired: inputs.desired, hosts }, digestOrigin(inputDesired, package_0/* version */.rE));
+
+const digestOfRun = ({ inputs, desired }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { runDesired: (0,request/* withLayouts */.E)(desired), hosts }, digestOrigin(inputs.request, package_0/* version */.rE));
 const approvedPlan = (run, observed, planned) => {
-	const { desired } = run.inputs;
+	const desired = (0,request/* withLayouts */.E)(run.desired);
 	if (desired.mode === 'plan' || desired.expectPlan === '')
 		return planned.plan;
 	const allowedDeletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
@@ -773,11 +781,12 @@ const approvedPlan = (run, observed, planned) => {
 	// Undefined means that the digest does not match at all.
 	return allowedDeletions && (0,deletions/* limitDeletions */.bY)(planned.plan, allowedDeletions);
 };
-const deletionsApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
+const deletionsApprovedWithoutPasswords = (run, observed) => {
 	const withoutPasswords = (0,plan_users/* observedWithoutPasswordChecks */.RZ)(observed);
 	if (withoutPasswords === undefined)
 		return undefined;
-	const { plan, target } = (0,make_plan/* planRun */.nY)(desired, withoutPasswords, { now: startedAt });
+	const desired = (0,request/* withLayouts */.E)(run.desired);
+	const { plan, target } = (0,make_plan/* planRun */.nY)(desired, withoutPasswords, { now: run.startedAt });
 	return plan.kind === 'ready'
 		? (0,approval/* approvedDeletions */.n)(desired.expectPlan, { plan, target }, desired, withoutPasswords)
 		: undefined;
@@ -844,7 +853,7 @@ const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ n
 	return { name, memberId, peers: site && (await readPeers(site, endpoint)) };
 }));
 const requirePeerLinks = async (run, sites, first) => {
-	const { timeoutMs } = run.inputs.desired.health;
+	const { timeoutMs } = run.desired.health;
 	const endpoints = run.progress.verdict?.endpoints ?? [];
 	if (endpoints.length < 2)
 		return;
@@ -921,7 +930,7 @@ const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) =>
 		return adopted?.configChangedSince ? undefined : adopted;
 	return { ...adopted, override: { config: { path: (0,paths/* overridePaths */.zY)(adopted.layout).config, lines } } };
 };
-const checkSettingsInEffect = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
+const checkSettingsInEffect = ({ desired }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
 	const { member } = site;
 	const [running, quotaBytes] = await Promise.all([
 		(0,network/* readRunningFacts */.je)(site).catch(() => undefined),
@@ -978,16 +987,16 @@ const requireSettingsInEffect = ({ ci, progress }, results) => {
 
 
 
-const comparisonAfterRestarts = ({ progress, inputs }, { stages }) => {
+const comparisonAfterRestarts = ({ progress, desired }, { stages }) => {
 	const lastAction = progress.phases?.at(-1);
 	const hasRestarts = (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0;
 	return hasRestarts && lastAction?.phase === 'compare data' && lastAction.ok
-		? { matching: inputs.desired.members.map(({ name }) => name) }
+		? { matching: desired.members.map(({ name }) => name) }
 		: undefined;
 };
 const changesTlsFiles = ({ stages }) => (0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
 const finalChecks = (run, { plan, observed, sites: all }) => {
-	const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
+	const isMember = ({ member }) => run.desired.members.some(({ name }) => name === member);
 	const sites = all.filter(isMember);
 	// These reads are slow, so they start while the health check still compares the members' data.
 	let peerLinks;
@@ -1015,7 +1024,7 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 				return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
 			},
 		});
-		const measureLatency = (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, sites);
+		const measureLatency = (0,read_latency/* latencyMeterOverSsh */.yR)(run.desired, sites);
 		await (0,check/* requireHealthy */.FE)(run, { ...collector, measureLatency });
 		// If no member was started or got a new certificate, the plan has already warned about missing links.
 		if ((0,plan_kind/* touchesMembers */.Zt)(plan))
@@ -1029,7 +1038,7 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 			observed.hosts
 				.filter(isMember)
 				.map((host) => (0,expiry/* observedPems */.EG)(host, sites.find(({ member }) => member === host.member)?.discovery)));
-		await (0,commit_latency/* probeCommits */.t)(run, sites, (0,etcdctl/* requestTimeoutMs */.Hl)(run.inputs.desired, observed.hosts));
+		await (0,commit_latency/* probeCommits */.t)(run, sites, (0,etcdctl/* requestTimeoutMs */.Hl)(run.desired, observed.hosts));
 	};
 	return { verify, finish };
 };
@@ -1046,8 +1055,9 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 /* harmony export */ });
 /* unused harmony export clusterLines */
 /* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(92767);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
 /* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80730);
@@ -1075,14 +1085,16 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 
 
 
+
 const withCluster = (initialRun, work) => {
-	const { operation, mode } = initialRun.inputs.desired;
+	const { operation, mode } = initialRun.desired;
 	// Only the service and its files show whether a member would start again.
 	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isRestartOperation */ .fp)(operation)) {
 		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
 	}
 	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
-		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .createMemberFinder */ .T)(initialRun, sessions);
+		const assumed = (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_14__/* .withLayouts */ .E)(initialRun.desired);
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .createMemberFinder */ .T)((0,_run_js__WEBPACK_IMPORTED_MODULE_12__/* .withDesired */ .Be)(initialRun, assumed), sessions);
 		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
@@ -1097,12 +1109,12 @@ const withCluster = (initialRun, work) => {
 				observed,
 			};
 		});
-		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locatedByInputs */ .r1)(initialRun.inputs.desired, sessions).sites };
+		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locatedByInputs */ .r1)(assumed, sessions).sites };
 		return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work);
 	});
 };
 const TITLE = 'Inspect the hosts';
-const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locksToTake */ .Rw)({ desired: run.inputs.desired, sites });
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locksToTake */ .Rw)({ desired: (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_14__/* .withLayouts */ .E)(run.desired), sites });
 const lockNames = (lockable) => requiredLocks(lockable)
 	.map(({ serviceName }) => serviceName)
 	.join();
@@ -1138,7 +1150,7 @@ const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) =>
 	});
 };
 const observeHosts = (run, sites) => run.group(TITLE, async () => {
-	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_4__/* .observe */ .lB)(run.inputs.desired, sites);
+	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_4__/* .observe */ .lB)(run.desired, sites);
 	// Members that a search found were logged by that search.
 	if (!sites.some(({ discovery }) => discovery))
 		logHosts(run, observed);
@@ -1176,7 +1188,7 @@ const clusterLines = ({ cluster, silentMembers = [], }) => {
 	const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
 	return [
 		...silentMembers.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
-		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
+		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
 	];
 };
 const describeMissingData = (host) => host.isMovingData
@@ -1202,4 +1214,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aa50dfd116f5848fb4bbb85779dbdcc7775312b224473a19f1aa3a2476caf648') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -33,7 +33,7 @@ export const runOperation = async (job: Job, { yes, flags }: CommandLine): Promi
   const printMemberStates = (): void => {
     // In CI, the summary page lists them.
     if (!isAtTerminal || run === undefined) return
-    const names = run.inputs.desired.members.map(({ name }) => name)
+    const names = run.desired.members.map(({ name }) => name)
     for (const line of memberStateLines(names, run.progress)) ci.info(line)
   }
   const cancellation = watchSignals(process, {
@@ -48,12 +48,12 @@ export const runOperation = async (job: Job, { yes, flags }: CommandLine): Promi
   const perform = async (): Promise<void> => {
     if (isInCi(process.env)) {
       const given = readJobInputs(job)
-      requireReviewedDestinations(given.desired, source, process.env)
+      requireReviewedDestinations(given.request, source, process.env)
       const inputs =
-        given.desired.expectPlan === FROM_PULL_REQUEST
+        given.request.expectPlan === FROM_PULL_REQUEST
           ? await withApprovedDigest(start(given), source)
           : given
-      return performOperation(start(inputs), inputs.desired)
+      return performOperation(start(inputs))
     }
     const { withTerminalHooks } = await import(/* webpackChunkName: "terminal" */ './terminal/hooks.js')
     return withTerminalHooks({ ci, source, flags, start }, (startWithHooks) =>
@@ -86,7 +86,7 @@ const performOutsideCi = async (
   }
   const { readWithFoundKeys } = await import(/* webpackChunkName: "terminal" */ './terminal/found-inputs.js')
   const { inputs, log } = await readWithFoundKeys({ ...job, ...options, parse })
-  return performOperation(options.start(inputs, log), inputs.desired)
+  return performOperation(options.start(inputs, log))
 }
 
 /** The message of a Failure or an abort explains it fully, so its stack need not be logged. */

@@ -71,7 +71,7 @@ const finalizeAdvice = (
   { run, failure }: OperationResult,
 ) => {
   const isPlain = run?.progress.verdict?.endpoints.every(({ endpoint }) => isPlainUrl(endpoint)) === true
-  const lacksCa = run?.inputs.desired.certificates.caPem === '' && !isPlain
+  const lacksCa = run?.desired.certificates.caPem === '' && !isPlain
   const invocation = { flags, source, env: process.env, redact: secrets.redact, lacksCa }
   // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
   const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
@@ -79,9 +79,9 @@ const finalizeAdvice = (
   // After a confirmation prompt or with `--all`, the CLI sets the digest itself, and the next run plans anew.
   const isDigestFromUser = expectPlanInput !== '' && !process.env[PLANNED_OPERATION_VARIABLE]
   // An approval replaces `pull-request` with its digest. If there was none, that failure has its own advice.
-  const lacksApproval = run?.inputs.desired.expectPlan === FROM_PULL_REQUEST
+  const lacksApproval = run?.desired.expectPlan === FROM_PULL_REQUEST
   const ending = { failure, commandFor }
   if (!run || !isDigestFromUser || lacksApproval) return ending
   const isFromPullRequest = expectPlanInput === FROM_PULL_REQUEST
-  return adviseAfterApprovedRun(run.inputDesired.operation, run.progress, ending, isFromPullRequest)
+  return adviseAfterApprovedRun(run.inputs.request.operation, run.progress, ending, isFromPullRequest)
 }

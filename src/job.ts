@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { openCi } from './ci/open.js'
 import { detectSystem, isInCi, POST_STEP_STATE } from './ci/port.js'
 import type { CommandLine } from './command-line/arguments.js'
-import { type Inputs, readInputs } from './inputs/read.js'
+import { readInputs, type Inputs } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
 import {
@@ -82,12 +82,12 @@ export const readJobInputs = (
     keyring,
     wording: system === 'github' ? GITHUB_WORDING : system === 'gitlab' ? GITLAB_WORDING : GENERIC_WORDING,
   })
-  const { download } = inputs.desired.snapshot
+  const { download } = inputs.request.snapshot
   if (download !== '') ci.saveState(POST_STEP_STATE.downloadDir, resolve(download))
   const knownHosts = source.fallbackFiles['ssh-known-hosts']
   // For a cluster in etcd-clusters.yml, the search for SSH keys has already logged the source of host keys.
   if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
     (ci.infoToStderr ?? ci.info)(`Host keys are checked against ${knownHosts}.`)
   for (const warning of inputs.warnings) ci.warning(warning)
-  return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs
+  return onlyPlans ? { ...inputs, overrides: { mode: 'plan' } } : inputs
 }

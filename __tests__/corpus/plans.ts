@@ -2,6 +2,7 @@
  * Plans every request of the corpus with the real member discovery, and describes each result in one line.
  */
 import { type Desired, stayingAndLeavingMembers } from '../../src/cluster/desired.js'
+import { assumedState } from '../../src/cluster/request.js'
 import type { AdvisedRun } from '../../src/failure.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { DEFAULTS } from '../../src/inputs/table.js'
@@ -73,10 +74,13 @@ const followAdvice = async (
 const planRequest = async (texts: Texts, recording: Recording, hosts: RecordedSessions): Promise<Result> => {
   const now = new Date(recording.time)
   const inputs = readInputs((name) => texts[name] || (DEFAULTS.get(name) ?? ''), {}, now)
-  const sessions = stayingAndLeavingMembers(inputs.desired).map(({ ssh, name }) =>
+  const sessions = stayingAndLeavingMembers(inputs.request).map(({ ssh, name }) =>
     hosts.sessionTo(ssh.host, name),
   )
-  const { desired, ...found } = await createMemberFinder({ inputs, ci: { warning: () => {} } }, sessions)()
+  const { desired, ...found } = await createMemberFinder(
+    { inputs, desired: assumedState(inputs.request), ci: { warning: () => {} } },
+    sessions,
+  )()
   const observed = await withObservedUsers(desired, found, inputs.secrets.userPasswords)
   const members = recording.addresses.slice(0, 3).map((address) => {
     const member = stayingAndLeavingMembers(desired).find(({ ssh }) => ssh.host === address)

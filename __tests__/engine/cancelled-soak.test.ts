@@ -19,7 +19,7 @@ const cancelInSoak = (member: string) => {
 const cancelPolicy = (signal: AbortSignal) => {
   const desired = { health: { timeoutMs: 3000 }, roll: {} }
   const { pollMs, cancelGraceMs, cancelDeadlineMs } = rolloutPolicy(
-    { inputs: { desired }, signal } as never,
+    { desired, signal } as never,
     { hosts: [] } as never,
   )
   return { pollMs, cancelGraceMs, cancelDeadlineMs }

@@ -63,7 +63,7 @@ describe('without health-timeout', () => {
     const observed = { ...w.convergedState, cluster: { ...w.cluster, statuses: sized } }
     const extraMs = (more: object): number => {
       const desired = { ...w.desired, health: { ...w.desired.health, ...more } }
-      return rolloutPolicy({ inputs: { desired } } as Run, observed).extraStartMs
+      return rolloutPolicy({ desired } as Run, observed).extraStartMs
     }
     expect([extraMs({ isTimeoutOmitted: true }), extraMs({})]).toEqual([360_000, 0])
   })

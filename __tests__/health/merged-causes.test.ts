@@ -5,7 +5,7 @@ import type { Run } from '../../src/run/run.js'
 import { failed, withEndpoint } from '../cluster/answers.fixture.js'
 import { verdictOn } from './readings.fixture.js'
 
-const run = { inputs: { desired: { health: { timeoutMs: 0 }, endpoints: [] } } } as unknown as Run
+const run = { desired: { health: { timeoutMs: 0 }, endpoints: [] } } as unknown as Run
 
 it('a failed health check prints one cause for members whose errors differ only in their address', () => {
   const answers = withEndpoint(0, (one) => one)

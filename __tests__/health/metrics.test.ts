@@ -33,7 +33,8 @@ interface Scene {
 
 const runAt = (endpoints: readonly string[]) =>
   ({
-    inputs: { secrets: {}, desired: { certificates: { caPem: '' }, endpoints, health: { timeoutMs: 0 } } },
+    inputs: { secrets: {}, request: { certificates: { caPem: '' }, endpoints } },
+    desired: { endpoints, health: { timeoutMs: 0 } },
   }) as unknown as Run
 
 const check = async ({

@@ -8,7 +8,7 @@ import { failed, urlOf, withEndpoint, withStatus } from '../cluster/answers.fixt
 import { verdictOn } from './readings.fixture.js'
 
 const TIMEOUT = 'context deadline exceeded'
-const run = { inputs: { desired: { health: { timeoutMs: 0 }, endpoints: [] } } } as unknown as Run
+const run = { desired: { health: { timeoutMs: 0 }, endpoints: [] } } as unknown as Run
 const failureOn = (answers: ClusterAnswers) => unhealthyFailure(run, verdictOn({}, answers), 0).facts
 const failureWith = (changes: Partial<EndpointAnswers>) =>
   failureOn(withEndpoint(0, (answers) => ({ ...answers, ...changes })))

@@ -78,7 +78,7 @@ const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000, wasReadOnHost, 
       return { members: IDS.map(() => ({ timeouts: { heartbeatMs: electionMs / 10, electionMs } })) }
     },
   }
-  const run = { inputs: { desired: { endpoints: [], health: { timeoutMs: 0 } } } } as unknown as Run
+  const run = { desired: { endpoints: [], health: { timeoutMs: 0 } } } as unknown as Run
   const reads = [0, 0, waitMs].map((ms) => ({
     latencyMs: 1,
     latencyMethod: 'reads' as const,

@@ -94,7 +94,7 @@ describe("the rule that compares the members' data", () => {
 })
 
 describe('a host without an SSH session', () => {
-  const run = { inputs: { desired: { members: [{ name: nameOf(1) }], etcd: { args: [] } } } }
+  const run = { desired: { members: [{ name: nameOf(1) }], etcd: { args: [] } } }
   const signals = async () => {
     const { members } = await inspectRunningMembers(run as unknown as Run, [])
     return { members: [{}, members[0]!, {}] }

@@ -16,7 +16,7 @@ import { verdictOn } from './readings.fixture.js'
 const failureOn = (clusterId: string, answers = good) => {
   const desired = { health: { timeoutMs: 0, expectClusterId: clusterId }, endpoints: [] }
   const verdict = verdictOn({ expected: { ...expected, clusterId } }, answers)
-  return unhealthyFailure({ inputs: { desired } } as unknown as Run, verdict, 0)
+  return unhealthyFailure({ desired } as unknown as Run, verdict, 0)
 }
 const leaderless = withStatus(0, { leader: '' })
 

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { assumedState } from '../../src/cluster/request.js'
 import { withBackupKey } from '../../src/init/backup-key.js'
 import { parseForSurvey, parseInputs } from '../../src/init/request.js'
 import { backupAdvice, keyFiles, keysAdvice } from '../../src/init/results.js'
@@ -18,7 +19,7 @@ const RECIPIENT = await identityToRecipient(IDENTITY)
 /** Returns what `init` writes and prints for a request, if the hosts already run etcd. */
 const resultOf = (request: InitRequest) => {
   const inputs = { ...request.inherited, ...FOR_BLANK_HOSTS, ...request.givenInputs }
-  const { desired } = parseInputs({ ...inputs, operation: 'plan' }, {})
+  const desired = assumedState(parseInputs({ ...inputs, operation: 'plan' }, {}).request)
   const survey = { inputs, desired, isNewCluster: false }
   const workflows = workflowFiles(request, inputs).map(({ text }) => text)
   const steps = (parse(workflows.at(-1) ?? 'jobs: {}') as Workflow).jobs['backup']?.steps ?? []

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
+import { assumedState } from '../../src/cluster/request.js'
 import { renderUnit } from '../../src/etcd/unit/unit.js'
 import type { InputTexts } from '../../src/init/types.js'
 import { inputsForMembers, otherEtcdServices } from '../../src/init/describe.js'
@@ -14,15 +15,17 @@ const now = new Date()
 const ca = await createCa(now)
 const { authority } = checkAuthority(ca.certificatePem, ca.privateKeyPem(), now)
 const desiredFor = (texts: InputTexts) =>
-  parseForSurvey(
-    {
-      hosts: '10.0.0.1,10.0.0.2,10.0.0.3',
-      'ssh-private-key': userKey,
-      'certificate-key': 'ecdsa-p256',
-      ...texts,
-    },
-    {},
-  ).desired
+  assumedState(
+    parseForSurvey(
+      {
+        hosts: '10.0.0.1,10.0.0.2,10.0.0.3',
+        'ssh-private-key': userKey,
+        'certificate-key': 'ecdsa-p256',
+        ...texts,
+      },
+      {},
+    ).request,
+  )
 
 /** Derives inputs from hosts that have the units and certificates for `texts`. `edit` changes the units. */
 const describeDeployed = async (

@@ -1,5 +1,6 @@
 import { dirname, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { assumedState } from '../../src/cluster/request.js'
 import type { InitRequest } from '../../src/init/types.js'
 import type { NewFile } from '../../src/init/files.js'
 import { parseForSurvey } from '../../src/init/request.js'
@@ -10,7 +11,7 @@ const ON_GITEA = '--uses=https://git.example.org/ops/etcd-deploy@v1'
 const FINDINGS = {
   inputs: FOR_BLANK_HOSTS,
   isNewCluster: true,
-  desired: parseForSurvey(FOR_BLANK_HOSTS, {}).desired,
+  desired: assumedState(parseForSurvey(FOR_BLANK_HOSTS, {}).request),
 }
 
 const stepsFor = (request: InitRequest): string =>

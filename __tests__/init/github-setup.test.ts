@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { delimiter, join, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { assumedState } from '../../src/cluster/request.js'
 import { writeNewFiles } from '../../src/init/files.js'
 import { parseForSurvey } from '../../src/init/request.js'
 import { keyFiles } from '../../src/init/results.js'
@@ -14,7 +15,7 @@ import { FOR_BLANK_HOSTS, newRepository } from './setting.js'
 const SURVEY = {
   inputs: FOR_BLANK_HOSTS,
   isNewCluster: true,
-  desired: parseForSurvey(FOR_BLANK_HOSTS, {}).desired,
+  desired: assumedState(parseForSurvey(FOR_BLANK_HOSTS, {}).request),
 }
 
 const ENVIRONMENTS = ['etcd-eu', 'etcd-eu-read']

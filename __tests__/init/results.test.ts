@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { assumedState } from '../../src/cluster/request.js'
 import { type NewFile, writeNewFiles } from '../../src/init/files.js'
 import type { InitRequest, InputTexts } from '../../src/init/types.js'
 import { parseForSurvey } from '../../src/init/request.js'
@@ -44,7 +45,7 @@ const findings = (more: InputTexts = {}) => {
     'ca-key': ca.privateKeyPem(),
     ...more,
   }
-  return { inputs, isNewCluster: true, desired: parseForSurvey(inputs, {}).desired }
+  return { inputs, isNewCluster: true, desired: assumedState(parseForSurvey(inputs, {}).request) }
 }
 
 const nextSteps = (asked: InitRequest, found: SurveyResult, keys: readonly NewFile[]): string =>

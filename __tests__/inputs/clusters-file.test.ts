@@ -404,7 +404,7 @@ describe('a run with a cluster file', () => {
         ETCD_DEPLOY_CA_KEY: operation === 'deploy' ? caKey : '',
       }
       const source = sourceOf([operation, ...flags].join(' '), secrets)
-      const { warnings, desired } = readInputs(source.read, {}, now, source)
+      const { warnings, request: desired } = readInputs(source.read, {}, now, source)
       expect(warnings.filter((warning) => warning.includes('does nothing'))).toEqual([])
       expect(desired.certificates.clients !== undefined).toBe(desired.operation === 'deploy')
     },

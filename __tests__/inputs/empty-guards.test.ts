@@ -104,9 +104,9 @@ describe.each(GUARDS)('%s in the run %j', (guard, run, optOut) => {
       expect(problemsOf(gitlab({ ...run, [guard]: '$UNSET' }))).toEqual(refusal))
 
   it(`is the same if omitted or ${optOut}`, () => {
-    const { desired } = readFrom({ env: variablesFor(run) })
+    const { request: desired } = readFrom({ env: variablesFor(run) })
     const invocations = [action(run), gitlab(run), action({ ...run, [guard]: optOut }), withFlag(optOut)]
-    for (const invocation of invocations) expect(readFrom(invocation).desired).toEqual(desired)
+    for (const invocation of invocations) expect(readFrom(invocation).request).toEqual(desired)
   })
 })
 
@@ -139,7 +139,7 @@ it('a flag takes precedence over an empty variable', () =>
   expect(problemsOf({ env: variablesFor({ 'expect-plan': '' }), args: ['--expect-plan=none'] })).toEqual([]))
 
 it('none is a key prefix in restore-keys, and never selects a restore of the whole cluster', () =>
-  expect(readFrom(action({ ...RESTORE, 'restore-keys': 'none' })).desired).toMatchObject({
+  expect(readFrom(action({ ...RESTORE, 'restore-keys': 'none' })).request).toMatchObject({
     operation: 'restore-keys',
     restore: { keys: ['none'] },
   }))
@@ -154,7 +154,7 @@ describe('a guard in the cluster file', () => {
   const all = (text: string): Texts => Object.fromEntries(Object.keys(cluster).map((name) => [name, text]))
 
   it.each([{}, all('(omitted)'), all('')])('applies to the action with the inputs %j', (inputs) =>
-    expect(readFrom({ ...action(inputs), cluster }).desired).toMatchObject({
+    expect(readFrom({ ...action(inputs), cluster }).request).toMatchObject({
       etcd: { clusterState: 'existing' },
       health: { expectClusterId: 'c1' },
       stopAfter: 1,
@@ -162,7 +162,7 @@ describe('a guard in the cluster file', () => {
   )
 
   it('is overridden by none', () => {
-    const { desired } = readFrom({ ...action({ ...all('none'), 'cluster-state': 'auto' }), cluster })
+    const { request: desired } = readFrom({ ...action({ ...all('none'), 'cluster-state': 'auto' }), cluster })
     expect([desired.health.expectClusterId, desired.stopAfter]).toEqual(['', undefined])
   })
 

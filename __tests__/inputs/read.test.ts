@@ -70,12 +70,12 @@ describe('action.yml', () => {
 
 describe('the inputs of a run', () => {
   it('are deeply frozen', () => {
-    const { desired, warnings } = readWith(deploy)
+    const { request, warnings } = readWith(deploy)
     const frozen = (value: unknown): boolean =>
       typeof value !== 'object' ||
       value === null ||
       (Object.isFrozen(value) && Object.values(value).every(frozen))
-    expect(frozen(desired)).toBe(true)
+    expect(frozen(request)).toBe(true)
     expect(frozen(warnings)).toBe(true)
   })
 

@@ -193,7 +193,7 @@ describe('random input values', () => {
     await fc.assert(
       fc.property(several, (texts) => {
         try {
-          expect(Object.isFrozen(readWith({ ...deploy, ...texts }).desired)).toBe(true)
+          expect(Object.isFrozen(readWith({ ...deploy, ...texts }).request)).toBe(true)
         } catch (error) {
           if (!(error instanceof Failure)) throw error
           expect(error.message).toMatch(/^\d+ invalid inputs?; no host was contacted/)

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { readAction, readActionAsRunner } from '../../script/generators/action-tables.js'
+import type { Desired } from '../../src/cluster/desired.js'
+import { assumedState } from '../../src/cluster/request.js'
 import { Failure } from '../../src/failure.js'
 import { type Inputs, readInputs, type RunnerEnvironment } from '../../src/inputs/read.js'
 import { collectInputTexts, inputReaderFor } from '../../src/inputs/source.js'
@@ -68,8 +70,15 @@ export const healthByEndpoints: Texts = {
   'client-key': client.keyPem,
 }
 
-export const readWith = (texts: Texts, env: RunnerEnvironment = {}, at: Date = now): Inputs =>
-  readInputs(inputReaderFor(texts), env, at)
+/** Returns the inputs, and as `desired` the state that a run with them starts from. */
+export const readWith = (
+  texts: Texts,
+  env: RunnerEnvironment = {},
+  at: Date = now,
+): Inputs & { readonly desired: Desired } => {
+  const inputs = readInputs(inputReaderFor(texts), env, at)
+  return { ...inputs, desired: assumedState(inputs.request) }
+}
 
 /** Returns the reported problems without their leading dash, or an empty list if the inputs are valid. */
 export const problemsIn = (texts: Texts, env: RunnerEnvironment = {}, at: Date = now): readonly string[] => {

@@ -5,6 +5,7 @@ import { Decrypter, generateX25519Identity, identityToRecipient } from 'age-encr
 import { describe, expect, it, vi } from 'vitest'
 import * as driver from '../../src/apply/ssh-driver.js'
 import type { Desired } from '../../src/cluster/desired.js'
+import { withLayouts } from '../../src/cluster/request.js'
 import type { RolloutTask } from '../../src/engine/driver.js'
 import type { Engine } from '../../src/engine/engine.js'
 import { NOTHING_CHANGED } from '../../src/failure.js'
@@ -37,7 +38,7 @@ const contextFor = (change: Partial<Desired> = {}) => {
   const connectProbe = vi.spyOn(connect, 'connectWriteProbe').mockResolvedValue(probe as never)
   const sitesAt = (target: string) =>
     locatedByInputs(
-      run.inputs.desired,
+      withLayouts(run.desired),
       w.names.map((member) => ({ member, target }) as HostSession),
     ).sites
   const context = createApplyContext(run, rollPlan, {

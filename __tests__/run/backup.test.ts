@@ -89,10 +89,7 @@ describe('a backup through endpoints', () => {
         snapshot: { ...w.desired.snapshot, download, encryptTo },
         ...change,
       })
-      await performOperation(
-        { ...run, environment: { ...run.environment, tempDir: home } },
-        run.inputs.desired,
-      )
+      await performOperation({ ...run, environment: { ...run.environment, tempDir: home } })
       return run.progress
     }
     const filesLeft = () => [

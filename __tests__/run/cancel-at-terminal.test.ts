@@ -51,7 +51,7 @@ it.each([
   const { signal, send } = watch(isAtTerminal)
   const { task, run } = setUp(['good', behaviour, 'good'])
   const desired = { health: { timeoutMs: 20_000 }, roll: { soakMs, afterMember: '' } }
-  const policy = rolloutPolicy({ inputs: { desired }, signal } as Run, { hosts: [] } as never)
+  const policy = rolloutPolicy({ desired, signal } as Run, { hosts: [] } as never)
   const restart = (member: string) => run.driver.restart(member).finally(() => send('SIGINT'))
   const failure = await failureOf(
     rollingRestartEngine(task, policy, { ...run.driver, restart }, signal, DEFAULT_RULES, {}),

@@ -6,7 +6,11 @@ import { ca, client, deploy, now, otherCa, readWith, type Texts } from '../input
 const given = { 'client-cert': client.certPem, 'client-key': client.keyPem }
 const tlsOf = async (texts: Texts, memberCas: readonly string[]) => {
   const inputs = readWith({ ...deploy, ...texts })
-  const tls = await clientTls({ inputs, startedAt: now, maskSecret: () => undefined }, memberCas, [])
+  const tls = await clientTls(
+    { inputs, desired: inputs.desired, startedAt: now, maskSecret: () => undefined },
+    memberCas,
+    [],
+  )
   const issuer = readCertificate(tls?.cert ?? '')?.issuer.find(([key]) => key === 'CN')?.[1]
   return tls && { trusts: tls.ca, issuer }
 }

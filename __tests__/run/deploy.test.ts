@@ -14,6 +14,7 @@ import { retryWhileBlocked } from '../../src/run/deploy/settle.js'
 import type { Run } from '../../src/run/run.js'
 import { running } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
+import { requestOf } from '../request.fixture.js'
 
 const LEFT_OUT = {
   release: { ...w.desired.release, version: '' },
@@ -30,8 +31,8 @@ const runOf = (change: Partial<Desired> = {}) => {
       notice: () => {},
       warning: (message: Message) => void warnings.push(renderMessage(message)),
     },
-    inputs: { desired },
-    inputDesired: desired,
+    desired,
+    inputs: { request: requestOf(desired) },
     progress: { plan: undefined, planDigest: undefined },
     startedAt: w.now,
   } as unknown as Run

@@ -11,7 +11,7 @@ it.each([
   'diagnose continues if no cluster ID is readable and expect-cluster-id is "%s"',
   async (expectClusterId, unchecked) => {
     const members = [0, 1].map((index) => ({ name: nameOf(index), clientUrl: urlOf(index) }))
-    const run = { inputs: { desired: { members, health: { expectClusterId } } } } as unknown as Run
+    const run = { desired: { members, health: { expectClusterId } } } as unknown as Run
     // The first host is lost, and the run could not log in to the second.
     const lost = {
       member: nameOf(0),

@@ -9,6 +9,7 @@ import { withApprovedMembers, withSparedMember } from '../../src/run/deploy/firs
 import type { Run } from '../../src/run/run.js'
 import { cluster, running, statuses } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
+import { requestOf } from '../request.fixture.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const [OLD, NEW] = ['3.5.33', '3.6.14']
@@ -21,7 +22,13 @@ const ledBy = (leader: number, versions = [OLD, OLD, OLD]): Observed => ({
 const runOf = (change: Partial<Desired>): Run => {
   const desired = { ...w.desired, stopAfter: 1, ...change }
   const ci = { info: () => {}, warning: () => {} }
-  return { ci, inputs: { desired }, inputDesired: desired, progress: {}, startedAt: w.now } as unknown as Run
+  return {
+    ci,
+    desired,
+    inputs: { request: requestOf(desired) },
+    progress: {},
+    startedAt: w.now,
+  } as unknown as Run
 }
 
 const decide = (seen: Observed, change: Partial<Desired> = {}) => {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { withLayouts } from '../../src/cluster/request.js'
 import type { RunLock } from '../../src/host/lock.js'
 import { inspectRunningMembers } from '../../src/run/health/running-members.js'
 import { makeSite } from '../../src/run/locate/sites.js'
@@ -18,7 +19,9 @@ const inspect = async (rows: readonly string[], run = healthRun({ hosts: '10.0.0
       { code: 0, stdout: rows.join('\n'), stderr: '' }
     ),
   } as unknown as HostSession
-  const { members, lockHolder } = await inspectRunningMembers(run, [makeSite(session, run.inputs.desired)])
+  const { members, lockHolder } = await inspectRunningMembers(run, [
+    makeSite(session, withLayouts(run.desired)),
+  ])
   const risks = members[0]!.settingRisks
   const warnings = risks?.ok ? risks.value : []
   const isDrained = warnings.join().includes('drained')

@@ -1,4 +1,5 @@
 import type { Ci } from '../../src/ci/port.js'
+import type { Inputs } from '../../src/inputs/read.js'
 import { renderMessage } from '../../src/message.js'
 import { type RunOptions, newRun, type Run } from '../../src/run/run.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
@@ -13,7 +14,7 @@ export const healthRun = (texts: Texts, onLine: (line: string) => void = () => {
     saveState: () => {},
     group: (_, work) => work(),
   }
-  const inputs = readWith({ ...deploy, operation: 'health', 'ca-cert': '', 'ca-key': '', ...texts })
+  const inputs: Inputs = readWith({ ...deploy, operation: 'health', 'ca-cert': '', 'ca-key': '', ...texts })
   return newRun({
     ci,
     inputs,

@@ -20,8 +20,10 @@ const TO_SIGN: PairRequest = {
 
 const startRun = (texts: Texts = {}) => {
   const secrets: string[] = []
+  const { desired, ...inputs } = readWith({ ...deploy, ...texts })
   const run: Partial<Run> = {
-    inputs: readWith({ ...deploy, ...texts }),
+    desired,
+    inputs,
     startedAt: now,
     signal: new AbortController().signal,
     maskSecret: (secret) => void secrets.push(secret),

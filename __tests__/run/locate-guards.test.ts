@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { OldData } from '../../src/cluster/data/old-data.js'
 import type { Operation } from '../../src/cluster/operations.js'
 import type { EtcdCandidate } from '../../src/cluster/observed-host.js'
+import { withLayouts } from '../../src/cluster/request.js'
 import * as finder from '../../src/host/find-etcds.js'
 import * as oldData from '../../src/observe/old-data.js'
 import * as query from '../../src/observe/query.js'
@@ -27,9 +28,11 @@ const hostsWith = (etcdsOn: (name: string) => readonly EtcdCandidate[]) => {
 it('a deploy does not guess between two existing clusters', async () => {
   const cluster = hostsWith((name) => [etcdOf(name, 'main', '/d', 4380), etcdOf(name, 'calico', '/e', 3380)])
   const run = cluster.start()
-  await expect(withSessions(run, (sessions) => observeAdopted(run, sessions, {}))).rejects.toThrow(
-    'several etcd clusters',
-  )
+  await expect(
+    withSessions(run, (sessions) =>
+      observeAdopted({ ...run, desired: withLayouts(run.desired) }, sessions, {}),
+    ),
+  ).rejects.toThrow('several etcd clusters')
 })
 
 it('a deploy does not take hosts for blank if their etcd advertises only host names', async () => {
@@ -39,15 +42,21 @@ it('a deploy does not take hosts for blank if their etcd advertises only host na
     '--advertise-client-urls=https://a.test:2379',
   ]
   const run = hostsWith((name) => [{ ...etcdOf(name, 'etcd', '/d'), argv, running: RUNNING }]).start()
-  await expect(withSessions(run, (sessions) => observeAdopted(run, sessions, {}))).rejects.toThrow(
-    'no etcd on the hosts matches the inputs',
-  )
+  await expect(
+    withSessions(run, (sessions) =>
+      observeAdopted({ ...run, desired: withLayouts(run.desired) }, sessions, {}),
+    ),
+  ).rejects.toThrow('no etcd on the hosts matches the inputs')
 })
 
 it("a deploy does not adopt Kubernetes' events cluster unless the inputs select it", async () => {
   const run = hostsWith((name) => [etcdOf(name, 'etcd-events', '/e', 4380)]).start()
   const service = vi.spyOn(finder, 'readService')
-  expect(await withSessions(run, (sessions) => observeAdopted(run, sessions, {}))).toBeUndefined()
+  expect(
+    await withSessions(run, (sessions) =>
+      observeAdopted({ ...run, desired: withLayouts(run.desired) }, sessions, {}),
+    ),
+  ).toBeUndefined()
   expect(service).not.toHaveBeenCalled()
 })
 

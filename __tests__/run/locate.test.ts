@@ -39,7 +39,8 @@ const found = async (givenPlaces: Partial<Layout>, defaults: Partial<Layout> = {
   const run = {
     ci: { info: () => {} },
     group: part,
-    inputs: { desired, explicitLayout: givenPlaces },
+    desired,
+    inputs: { explicitLayout: givenPlaces },
   } as unknown as Run
   const local = localSession()
   let trips = 0

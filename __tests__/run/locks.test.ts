@@ -29,7 +29,7 @@ const runOf = () => {
   const reasons: Failure[] = []
   const run = {
     environment: { runUrl: '', actor: '' },
-    inputDesired: { operation: 'reboot' },
+    inputs: { request: { operation: 'reboot' } },
     startedAt: new Date(),
     locks: new Set(),
     activity: makeActivityReporter(() => {}),

@@ -93,9 +93,9 @@ describe.each(OPERATIONS.filter(([name]) => name !== 'backup'))('%s', (_, reques
 
 describe('the locks of a run', () => {
   const findAs = (cluster: ReturnType<typeof fakeCluster>, ...services: string[]): void => {
-    cluster.finder.mockImplementation(({ inputs }, sessions) => () => {
+    cluster.finder.mockImplementation(({ desired: assumed }, sessions) => () => {
       const serviceName = services.length > 1 ? services.shift()! : services[0]!
-      const desired = { ...inputs.desired, layout: { ...inputs.desired.layout, serviceName } }
+      const desired = { ...assumed, layout: { ...assumed.layout, serviceName } }
       return Promise.resolve({ desired, sites: makeSites(sessions, desired), observed: w.freshState })
     })
   }

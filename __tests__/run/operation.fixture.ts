@@ -10,6 +10,7 @@ import type { StageContext, VerifyingContext } from '../../src/apply/context.js'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { EtcdCandidate } from '../../src/cluster/observed-host.js'
 import type { Observed } from '../../src/cluster/observed.js'
+import { withLayouts } from '../../src/cluster/request.js'
 import { Failure } from '../../src/failure.js'
 import * as history from '../../src/host/start-history.js'
 import type { Inputs } from '../../src/inputs/read.js'
@@ -30,6 +31,7 @@ import * as ssh from '../../src/ssh/session.js'
 import { good } from '../cluster/answers.fixture.js'
 import { SAME_HASHES } from '../health/readings.fixture.js'
 import * as w from '../plan/fixtures.js'
+import { requestOf } from '../request.fixture.js'
 import { healthRun } from './health-run.fixture.js'
 
 /** A digest that no plan has. */
@@ -105,9 +107,11 @@ export const fakeCluster = (observed: Observed) => {
   )
   const findMembers = vi
     .spyOn(forQueries, 'findMembers')
-    .mockImplementation(({ inputs }, sessions) => Promise.resolve(locatedByInputs(inputs.desired, sessions)))
+    .mockImplementation(({ desired }, sessions) =>
+      Promise.resolve(locatedByInputs(withLayouts(desired), sessions)),
+    )
   const finder = vi.spyOn(forChanges, 'createMemberFinder').mockImplementation(
-    ({ inputs: { desired } }, sessions) =>
+    ({ desired }, sessions) =>
       () =>
         Promise.resolve({ desired, sites: makeSites(sessions, desired), observed: cluster.observed }),
   )
@@ -138,7 +142,7 @@ export const fakeCluster = (observed: Observed) => {
     const log = (line: Message): void => void cluster.lines.push(renderMessage(line))
     return newRun({
       ci: { ...base.ci, info: log, notice: log, warning: log },
-      inputs: { ...base.inputs, desired, ...inputs },
+      inputs: { ...base.inputs, request: requestOf(desired), ...inputs },
       environment: { runUrl: '', actor: '', agentSocket: undefined, cacheDir: '', tempDir: tmpdir() },
       startedAt: w.now,
       signal: cluster.controller.signal,
@@ -149,7 +153,7 @@ export const fakeCluster = (observed: Observed) => {
 
   const perform = async (...args: Parameters<typeof start>): Promise<Run['progress']> => {
     const run = start(...args)
-    await performOperation(run, run.inputs.desired)
+    await performOperation(run)
     return run.progress
   }
 

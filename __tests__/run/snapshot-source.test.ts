@@ -10,6 +10,7 @@ import {
 } from 'age-encryption'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
+import type { Inputs } from '../../src/inputs/read.js'
 import { renderMessage } from '../../src/message.js'
 import { prepareSource, type SourceContext } from '../../src/run/restore/source.js'
 import { newRun, type RunOptions, type Run } from '../../src/run/run.js'
@@ -17,6 +18,7 @@ import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture
 import { localSession, SHELLS } from '../host/local-session.js'
 import { privateDirectory } from '../host/private-directory.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
+import { requestOf } from '../request.fixture.js'
 
 const digest = (bytes: Uint8Array): Buffer => createHash('sha256').update(bytes).digest()
 const encrypt = async (bytes: Uint8Array, identity: string): Promise<Uint8Array> => {
@@ -59,9 +61,9 @@ const prepare = (from: string, more: Texts = {}) => {
     group: (_, work) => work(),
   }
   const read = readWith({ ...deploy, operation: 'restore', 'restore-from': from, ...more })
-  const inputs = {
+  const inputs: Inputs = {
     ...read,
-    desired: { ...read.desired, snapshot: { ...read.desired.snapshot, dir: tempDir } },
+    request: requestOf({ ...read.desired, snapshot: { ...read.desired.snapshot, dir: tempDir } }),
   }
   run = newRun({ ci, inputs, startedAt: now, signal: new AbortController().signal } as RunOptions)
   return prepareSource(run)

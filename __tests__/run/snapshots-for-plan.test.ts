@@ -26,7 +26,7 @@ it.skipIf(process.getuid?.() !== 0)(
       await storeSnapshot(session, { dir, temporaryPath: saved, name, pathsToDelete: [], record }, '')
     }
     const run = {
-      inputs: { desired: { ...w.desired, snapshot: { ...w.desired.snapshot, dir } } },
+      desired: { ...w.desired, snapshot: { ...w.desired.snapshot, dir } },
       signal: new AbortController().signal,
       startedAt: new Date('2026-01-01T12:00:01.750Z'),
     } as unknown as Run

@@ -8,6 +8,7 @@ import { performOperation } from '../../src/run/operations.js'
 import type { Progress, Run } from '../../src/run/run.js'
 import { makeActivityReporter } from '../../src/time/live.js'
 import * as w from '../plan/fixtures.js'
+import { requestOf } from '../request.fixture.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -24,13 +25,13 @@ const stateAfter = async (work: Partial<Progress>, fail: (run: Run) => unknown) 
   const run = {
     ci,
     activity: makeActivityReporter(() => {}),
-    inputs: { desired },
-    inputDesired: desired,
+    desired,
+    inputs: { request: requestOf(desired) },
     progress: { ...work },
     startedAt: w.now,
   } as unknown as Run
   vi.spyOn(operation, 'deploy').mockImplementation((begun) => Promise.resolve(void fail(begun)))
-  const error: unknown = await performOperation(run, desired).catch((thrown: unknown) => thrown)
+  const error: unknown = await performOperation(run).catch((thrown: unknown) => thrown)
   expect(error).toBeInstanceOf(Failure)
   return (error as Failure).facts.state
 }

@@ -57,7 +57,7 @@ const explain = async (hosts: readonly Host[], failure: Failure, seen?: HealthVe
   }
   const run = {
     ci: { info: () => {} },
-    inputs: { desired: w.desired },
+    desired: w.desired,
     environment: place,
     progress,
     signal: new AbortController().signal,

@@ -177,12 +177,12 @@ const textsOf = (scenario: string, more: Texts): Texts => {
 const outcomeOf = (scenario: string, more: Texts) => {
   const [[hosts], texts] = [SCENARIOS[scenario]!, textsOf(scenario, more)]
   if (problemsIn(texts).length > 0) return REFUSED
-  const given = readWith(texts).desired
+  const { request, desired: given } = readWith(texts)
   const [asked, observed] = hosts(given)
   const { plan, target } = planOf(asked, observed)
   if (plan.kind === 'blocked') return REFUSED
   const writes = JSON.stringify(writesOfRun(plan, target, asked, observed), undefined, 1)
-  const origin = JSON.stringify(digestOrigin(given, '1.0.0'))
+  const origin = JSON.stringify(digestOrigin(request, '1.0.0'))
   return { digest: planDigest(plan, target, { runDesired: asked, hosts: observed.hosts }), origin, writes }
 }
 

@@ -45,7 +45,7 @@ it.each([
   const env = { [PLANNED_OPERATION_VARIABLE]: 'deploy', ...where }
   const { job, commandLine } = await openJobFor(['plan', '--cluster=staging', '--yes'], env)
   const { run } = await runOperation(withDeployValidation(job), commandLine)
-  expect(run?.inputs.desired).toMatchObject({ operation: 'deploy', mode: 'plan' })
+  expect(run?.desired).toMatchObject({ operation: 'deploy', mode: 'plan' })
 })
 
 describe('the question of deploy --all', () => {

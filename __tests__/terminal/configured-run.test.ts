@@ -32,8 +32,8 @@ const runAtTerminal = async (
     questions.push(text)
     return typeof answer === 'string' ? Promise.resolve(answer) : Promise.reject(answer!)
   }
-  const operation = ({ inputs, progress }: Run): void => {
-    if (inputs.desired.mode !== 'plan') return apply?.(progress)
+  const operation = ({ desired, progress }: Run): void => {
+    if (desired.mode !== 'plan') return apply?.(progress)
     progress.plan = { kind: 'ready', summary: 'do it', stages: [{ kind, items } as Stage], needsConfirm }
     if (openEnd) progress.plan = { ...progress.plan, openEnd }
     progress.planDigest = SHOWN
@@ -47,7 +47,7 @@ const runAtTerminal = async (
   const [name = '', ...flags] = line.split(' ')
   const args = [name, 'staging', `--config=${config}`, ...flags]
   const { runs, ...result } = await runMain({ args, env: asVariables({ hosts: '' }), operation })
-  const applied = runs.map(({ inputs }) => inputs.desired).filter(({ mode }) => mode === 'do')
+  const applied = runs.map(({ desired }) => desired).filter(({ mode }) => mode === 'do')
   return { ...result, questions, applied }
 }
 

@@ -93,10 +93,7 @@ describe('a deploy reports a bootstrap', () => {
     const afterBootstrap = vi.fn(() => Promise.resolve())
     const deploy = () => {
       const run = cluster.start()
-      return performOperation(
-        { ...run, terminal: { afterBootstrap, checkNewHosts: async () => {} } },
-        run.inputs.desired,
-      )
+      return performOperation({ ...run, terminal: { afterBootstrap, checkNewHosts: async () => {} } })
     }
     return { cluster, afterBootstrap, deploy }
   }

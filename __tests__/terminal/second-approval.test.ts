@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
+import { type ResolvedSettings, assumedState } from '../../src/cluster/request.js'
 import type { Inputs } from '../../src/inputs/read.js'
 import { type Decision, decideNextStep, planFrom } from '../../src/run/deploy/decide.js'
 import * as operation from '../../src/run/deploy/deploy.js'
@@ -8,6 +9,7 @@ import { performAfterApproval } from '../../src/terminal/approval.js'
 import { makeActivityReporter } from '../../src/time/live.js'
 import { running } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
+import { requestOf } from '../request.fixture.js'
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -44,7 +46,7 @@ const deployInTwoParts = async () => {
       ci: log,
       activity,
       inputs,
-      inputDesired: inputs.desired,
+      desired: assumedState(inputs.request, inputs.overrides) as ResolvedSettings,
       progress,
       signal,
       startedAt: w.now,
@@ -52,7 +54,7 @@ const deployInTwoParts = async () => {
     return runs.at(-1)!
   }
   const prompt = () => (lines.push('QUESTION'), Promise.resolve('y'))
-  const inputs = { desired: w.desired } as Inputs
+  const inputs = { request: requestOf(w.desired) } as Inputs
   await performAfterApproval(inputs, { ci, clusterName: 'prod', setByInvocation: [], prompt, start })
   return { lines, reported: runs.at(-1)!.progress }
 }

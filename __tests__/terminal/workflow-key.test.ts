@@ -43,7 +43,7 @@ const setUp = async ({ authorized, stages = ['join', 'verify'], observed = GROWI
     ssh: { ...w.desired.ssh, knownHosts: servers.map(({ knownHosts }) => knownHosts).join('\n') },
     ...more.desired,
   }
-  const run = { ...base, inputs: { ...base.inputs, desired } }
+  const run = { ...base, desired }
   const config = put('etcd-clusters.yml', JSON.stringify({ clusters: { a: { hosts: 'h', ...more.entry } } }))
   const flags = new Map([['config', [config]]])
   const options = { env: {}, commandLine: { flags, errors: [] }, plugin: false, readFile: readTextFile }

@@ -1,5 +1,6 @@
 // Issues and stages new key pairs (key and certificate) for adopted members, which another tool installed.
 import type { Member } from '../cluster/member.js'
+import { withLayouts } from '../cluster/request.js'
 import { clientToolsOf } from '../host/as-member.js'
 import { type ReplacementPair, stageReplacementPairs } from '../host/adopted-pairs.js'
 import { adoptedRenewal } from '../plan/adopted/certificates.js'
@@ -14,7 +15,7 @@ const issueAdoptedPairs = (
   member: Member,
 ): Promise<readonly ReplacementPair[]> =>
   Promise.all(
-    adoptedRenewal(desired, hostOf(observed, member), observed.hosts, startedAt).pairs.map(
+    adoptedRenewal(withLayouts(desired), hostOf(observed, member), observed.hosts, startedAt).pairs.map(
       async ({ role, key, certificate, request }) => ({
         role,
         keyPath: key.path,

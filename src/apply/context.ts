@@ -4,6 +4,7 @@
 
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
+import type { ResolvedSettings } from '../cluster/request.js'
 import type { TargetState } from '../cluster/target.js'
 import type { Engine } from '../engine/engine.js'
 import type { RolloutResult, RolloutTask } from '../engine/driver.js'
@@ -74,7 +75,7 @@ export interface PreparationProbe {
 
 /** The context of every stage. `Contexts` in apply-stages.ts lists the operations that extend it. */
 export interface StageContext {
-  readonly desired: TargetState
+  readonly desired: ResolvedSettings & Pick<TargetState, 'release' | 'certificates'>
   /** The hosts and the cluster as they were when the plan was made. */
   readonly observed: Observed
   /** In the order of `hosts`. */

@@ -2,6 +2,7 @@
 // members, and `needsChange` marks those to change. An empty `clusterId` means that there is no quorum.
 import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
+import { withLayouts } from '../cluster/request.js'
 import type { RolloutTask } from '../engine/driver.js'
 import { readDropIn } from '../etcd/drop-in/text.js'
 import { databaseQuota } from '../etcd/flags/flags.js'
@@ -59,7 +60,9 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
   const { cluster } = observed
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
   const newAddresses =
-    cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
+    cluster === undefined
+      ? stoppedMembersToMove(withLayouts(desired), observed)
+      : findMovedMembers(withLayouts(desired), observed)
   const addressChange = ({ name }: Member): Pick<TaskMember, 'peerUrlChange'> => {
     const move = newAddresses.find(({ member }) => member.name === name)
     if (move === undefined || !restarting.includes(name)) return {}
@@ -77,9 +80,9 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       name: member.name,
       isVoter: isVoter(observed, member),
       wasDown: isMemberDown(observed, member),
-      linksFixedByRestart: linksFixedByRestartOf(desired, observed, member),
+      linksFixedByRestart: linksFixedByRestartOf(withLayouts(desired), observed, member),
       version: versionAfter({ desired, observed, plan }, member),
-      quotaBytes: databaseQuota(desired, member.name),
+      quotaBytes: databaseQuota(withLayouts(desired), member.name),
       needsChange: restarting.includes(member.name),
       ...(isInNextStage(plan, member.name) && { heldBack: true }),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),

@@ -74,7 +74,7 @@ const surveyAndWriteFiles = async (answers: InitRequest, environment: InitEnviro
     ...parseForSurvey(withInheritedLogin(answers.givenInputs, answers.inherited), env),
     ...(keyring && { keyring }),
   }
-  dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
+  dialog.print(`Inspecting ${count(inputs.request.members.length, 'host')} (read-only).`)
   const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, environment)
   const request = {
     ...answers,

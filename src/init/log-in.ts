@@ -33,10 +33,10 @@ type UnknownKey = Extract<ConnectProblem, { kind: 'host-key' }>
  * revoked key cannot be confirmed. If sudo needs a password, it asks for one. Throws Failure.
  */
 export const logInConfirmingHostKeys = async (
-  { desired, secrets, commands, keyring }: Inputs,
+  { request, secrets, commands, keyring }: Inputs,
   { env, dialog, maskSecret }: Pick<InitEnvironment, 'env' | 'dialog' | 'maskSecret'>,
 ): Promise<LoggedIn> => {
-  const { members, ssh } = desired
+  const { members, ssh } = request
   const auth = {
     privateKey: secrets.sshPrivateKey,
     passphrase: secrets.sshPassphrase,

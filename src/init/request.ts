@@ -144,7 +144,7 @@ export const readInitRequest = async (
   if (routeInputs.length > 0) dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`)
   const givenInputs: InputTexts = { ...withAnswers, ...login?.texts }
   secretTexts((name) => givenInputs[name] ?? '').forEach(environment.maskSecret)
-  const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).desired.members
+  const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).request.members
   const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]

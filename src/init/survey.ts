@@ -2,6 +2,7 @@
 import { type Desired, RETAINED_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { SERVICE_NAME, unitName } from '../cluster/paths.js'
+import { assumedState } from '../cluster/request.js'
 import { RECOMMENDED_VERSION } from '../etcd/releases/release.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
 import { locationsFromSettings, startSettings } from '../etcd/unit/found-start.js'
@@ -131,7 +132,11 @@ export const surveyHosts = async (
 /** Finds and observes the members as `plan` and `deploy` do. */
 const observeAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: InitEnvironment) =>
   createMemberFinder(
-    { inputs, ci: { warning: (message) => dialog.print(`Warning: ${renderMessage(message)}`) } },
+    {
+      inputs,
+      desired: assumedState(inputs.request),
+      ci: { warning: (message) => dialog.print(`Warning: ${renderMessage(message)}`) },
+    },
     withEtcdLogin(sessions, inputs),
   )()
 
@@ -161,7 +166,7 @@ const detectClusterInputs = async (
     user: given['ssh-user'] ?? defaultOf('ssh-user'),
     port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
   }
-  const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired
+  const requested = assumedState(parseAfterLogin(() => parseForSurvey(given, env)).request)
   const factsRequest = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] }
   const observe = (serviceOn: (host: number) => string | undefined) =>
     Promise.all(

@@ -1,6 +1,7 @@
 /** Reads `etcd-user` and `etcd-password`, the login for a cluster with password authentication. */
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Desired } from '../cluster/desired.js'
+import type { RunRequest } from '../cluster/request.js'
 import type { Form } from './form.js'
 import type { Secrets } from './secrets.js'
 
@@ -28,12 +29,10 @@ export const readEtcdUser = (form: Form): Pick<Desired, 'etcdUser'> => {
 }
 
 export const etcdLoginOf = ({
-  desired,
+  request: { etcdUser },
   secrets,
 }: {
-  desired: Desired
+  request: RunRequest
   secrets: Secrets
 }): EtcdLogin | undefined =>
-  desired.etcdUser === undefined
-    ? undefined
-    : { user: desired.etcdUser, password: () => secrets.etcdPassword }
+  etcdUser === undefined ? undefined : { user: etcdUser, password: () => secrets.etcdPassword }

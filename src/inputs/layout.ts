@@ -1,6 +1,7 @@
 import { type Desired, RETAINED_INPUTS, type RetainedInput, type Layout } from '../cluster/desired.js'
 import { type OperationAndMode, operationNeeds } from '../cluster/operations.js'
 import { type GivenPaths, isWithin } from '../cluster/paths.js'
+import type { RequestFields } from '../cluster/request.js'
 import { ifComplete, type Form } from './form.js'
 import { choiceParser, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
@@ -143,7 +144,10 @@ export const readTlsRequest = (form: Form, requested: OperationAndMode | undefin
 }
 
 /** Returns the directories, service name, user and ports that the user has set, without defaults. */
-export const explicitPathsAndPorts = (form: Form, { layout, etcd }: Desired): GivenPaths => ({
+export const explicitPathsAndPorts = (
+  form: Form,
+  { requestedLayout: layout, etcd }: RequestFields,
+): GivenPaths => ({
   ...(form.isSet('bin-dir') && { binDir: layout.binDir }),
   ...(form.isSet('ca-dir') && { caDir: layout.caDir }),
   ...(form.isSet('data-dir') && { dataDir: layout.dataDir }),

@@ -6,7 +6,6 @@ import {
   type HealthPolicy,
   type RolloutSettings,
   type SnapshotPolicy,
-  type Desired,
   stayingAndLeavingMembers,
 } from '../cluster/desired.js'
 import { defaultMemberName, type Member } from '../cluster/member.js'
@@ -18,6 +17,7 @@ import {
   OPERATION_VALUES,
 } from '../cluster/operations.js'
 import { withoutTrailingSlashes, type GivenPaths } from '../cluster/paths.js'
+import type { RequestFields, RunRequest, RequestOverrides } from '../cluster/request.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
 import type { Keyring } from '../ssh/keyring.js'
@@ -239,8 +239,8 @@ export interface Commands {
 
 /** The validated inputs of a run. */
 export interface Inputs {
-  /** The requested state. It is frozen, and contains no secret. */
-  readonly desired: Desired
+  readonly request: RunRequest
+  readonly overrides?: RequestOverrides
   /** The paths and ports that the inputs set, as opposed to defaults. */
   readonly explicitLayout: GivenPaths
   readonly secrets: Secrets
@@ -303,7 +303,7 @@ const readOptionalSettings = (
   form: Form,
   requested: OperationAndMode | undefined,
   members: readonly Member[] | undefined,
-): Pick<Desired, 'prune' | 'forceNewCluster' | 'maxFsyncMs' | 'moveData'> => {
+): Pick<RunRequest, 'prune' | 'forceNewCluster' | 'maxFsyncMs' | 'moveData'> => {
   const prune = form.parse('prune', parseBoolean)
   const forceNewCluster = readForceNewCluster(form, requested, members)
   const maxFsync = form.parseOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
@@ -324,7 +324,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, context: SshContext, n
 }
 
 /**
- * Reads the inputs into `Desired`, which is undefined if a needed one is invalid. Returns the credentials and
+ * Reads the inputs into a request, which is undefined if a needed one is invalid. Returns the credentials and
  * the SSH proxy command separately. Problems are reported in the order of reading.
  */
 export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
@@ -351,7 +351,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   const layout = readLayout(form, requested)
   const release = readRelease(form, requested)
   const specific = readOperationSpecificInputs(form, requested, members)
-  const desired = ifComplete<Desired>({
+  const request = ifComplete<RequestFields>({
     operation: requested?.operation,
     mode: requested?.mode,
     members,
@@ -365,7 +365,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     ...desiredAuth,
     ssh,
     release,
-    layout,
+    requestedLayout: layout,
     etcd: readEtcdInputs(form, {
       ports,
       user: layout?.serviceUser,
@@ -387,7 +387,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   checkSnapshotDownload(form, requested, env)
   rejectMisplacedSecrets(form)
   rejectInvalidUtf8(form)
-  return { desired, ...connection, ...credentials }
+  return { request, ...connection, ...credentials }
 }
 
 /**
@@ -412,8 +412,8 @@ export const readInputs = (
   }: InputOrigins = {},
 ): Inputs => {
   const form = createForm(read, wording, empty, Object.keys(clusterFileLines))
-  const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
-  if (desired === undefined || problems.length + form.problems.length > 0)
+  const { request, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
+  if (request === undefined || problems.length + form.problems.length > 0)
     throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines, emptyVariables })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>
     form.tentativeProblems.find(({ input }) => input === name),
@@ -421,8 +421,8 @@ export const readInputs = (
   return Object.freeze({
     ...(missingCa && { missingCa: renderProblem(missingCa) }),
     ...(missingKey && { missingKey: renderProblem(missingKey) }),
-    desired: deepFreeze(desired),
-    explicitLayout: Object.freeze(explicitPathsAndPorts(form, desired)),
+    request: deepFreeze(request) as RunRequest,
+    explicitLayout: Object.freeze(explicitPathsAndPorts(form, request)),
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     waitForHostsMs: waitMs,

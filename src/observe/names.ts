@@ -1,9 +1,9 @@
 /** Checks that the hosts can resolve the names that new and moving members will advertise. */
 import { peerAddressOf, locallyReachableAddress, type UnresolvedName } from '../cluster/addresses.js'
-import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { operationNeeds } from '../cluster/operations.js'
+import type { RunSettings } from '../cluster/request.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
 import { findUnresolvedNames } from '../host/resolve-names.js'
 import type { ObservedMember } from './links.js'
@@ -23,7 +23,7 @@ const isNewOrMoving = ({ member, host }: ObservedMember, cluster: ClusterObserve
  * own host must resolve its client name. IP addresses and members that do not move are not looked up.
  */
 export const observeUnresolvedNames = async (
-  desired: Desired,
+  desired: RunSettings,
   hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly UnresolvedName[]> => {

@@ -1,10 +1,10 @@
 /** Inspects the hosts' routes in a cluster whose members are in several networks. */
 import { isIPv4, isIPv6 } from 'node:net'
 import { hasAddressOptions, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
-import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { operationNeeds } from '../cluster/operations.js'
+import type { RunSettings } from '../cluster/request.js'
 import { readRoutes } from '../host/network.js'
 import type { ObservedMember } from './links.js'
 
@@ -14,7 +14,7 @@ import type { ObservedMember } from './links.js'
  * Otherwise no host is queried, and the result is undefined.
  */
 export const observeNetworks = async (
-  desired: Desired,
+  desired: RunSettings,
   hosts: readonly ObservedMember[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly HostNetwork[] | undefined> => {

@@ -16,6 +16,7 @@ import { type Member, portOf } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, Observed } from '../cluster/observed.js'
 import { walDirFlag } from '../cluster/paths.js'
+import type { RunSettings } from '../cluster/request.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { statusWithUnknownUser } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseAuthenticationStatus } from '../etcd/api/replies.js'
@@ -228,7 +229,7 @@ export interface InitialObservation {
  * read.
  */
 export const startObservation = async (
-  desired: Desired,
+  desired: RunSettings,
   sites: readonly Site[],
   adopted: readonly (AdoptedHost | undefined)[] = [],
 ): Promise<InitialObservation> => {
@@ -245,7 +246,7 @@ export const startObservation = async (
 }
 
 /** Observes the hosts and the cluster, and changes nothing. Throws Failure if a host cannot be read. */
-export const observe = async (desired: Desired, sites: readonly Site[]): Promise<Observed> =>
+export const observe = async (desired: RunSettings, sites: readonly Site[]): Promise<Observed> =>
   (await startObservation(desired, sites)).complete()
 
 /**
@@ -254,7 +255,7 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
  * If a host has no data, tests connections with temporary listeners.
  */
 const completeObservation = async (
-  desired: Desired,
+  desired: RunSettings,
   members: readonly Awaited<ReturnType<typeof observeHost>>[],
   { cluster, silent: silentMembers, serving }: ClusterObservation,
 ): Promise<Observed> => {
@@ -342,7 +343,7 @@ const completeObservation = async (
   }
 }
 
-const mayGetNewMember = ({ members }: Desired, { member, host, site }: ObservedMember): boolean =>
+const mayGetNewMember = ({ members }: RunSettings, { member, host, site }: ObservedMember): boolean =>
   !host.hasMemberData && isLayoutKnown(site) && members.some(({ name }) => name === member.name)
 
 /**
@@ -350,7 +351,7 @@ const mayGetNewMember = ({ members }: Desired, { member, host, site }: ObservedM
  * and metrics. After `retryAtCurrentAddress`, the returned member may have another client URL.
  */
 const observeHost = async (
-  desired: Desired,
+  desired: RunSettings,
   member: Member,
   sites: readonly Site[],
   adopted?: AdoptedHost,

@@ -6,9 +6,9 @@ import {
   type UserObserved,
   type AuthObserved,
 } from '../cluster/auth/users.js'
-import type { Desired } from '../cluster/desired.js'
 import { type HostObserved, staysInForeignLayout } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
+import type { RunSettings } from '../cluster/request.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { minorOf } from '../cluster/version.js'
 import type { EtcdctlResult } from '../etcd/api/etcdctl.js'
@@ -51,7 +51,7 @@ const mayHave34 = (hosts: Observed['hosts'], cluster: Observed['cluster'], clust
  * metrics, queries only if the run may issue a certificate with a new common name. Never rejects.
  */
 export const observeUnmanagedUsers = async (
-  desired: Desired,
+  desired: RunSettings,
   { hosts: members, serving, metrics, cluster, clusterVersion }: InitialFacts,
 ): Promise<Pick<Observed, 'users' | 'usersUnread'>> => {
   const hosts = members.map(({ host }) => host)
@@ -75,7 +75,7 @@ export const observeUnmanagedUsers = async (
 }
 
 /** Checks whether a run may issue a certificate whose common name (CN) is not known to work. */
-const mayIssueNewName = (desired: Desired, hosts: Observed['hosts']): boolean => {
+const mayIssueNewName = (desired: RunSettings, hosts: Observed['hosts']): boolean => {
   const { clients = [], subject } = desired.certificates
   const getsNewName = (host: HostObserved): boolean =>
     !staysInForeignLayout(desired, host) &&
@@ -89,7 +89,7 @@ const mayIssueNewName = (desired: Desired, hosts: Observed['hosts']): boolean =>
  * not manage users, or if no cluster answers. Changes nothing.
  */
 export const withObservedUsers = async (
-  desired: Desired,
+  desired: RunSettings,
   { sites, observed }: { readonly sites: readonly Site[]; readonly observed: Observed },
   passwords: ReadonlyMap<string, string>,
   optionsFor?: (site: Site) => CallOptions,
@@ -132,7 +132,7 @@ export const withObservedUsers = async (
 
 /** Returns the declared users and clients, and every name that etcd-deploy may log in as, now or later. */
 const relevantUserNames = (
-  { users = [], etcdUser, certificates }: Desired,
+  { users = [], etcdUser, certificates }: RunSettings,
   hosts: Observed['hosts'],
 ): readonly string[] => {
   const names = [

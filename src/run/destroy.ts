@@ -1,6 +1,7 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 import { applyStages } from '../apply/apply-stages.js'
 import type { MemberToDestroy } from '../cluster/data/destroy.js'
+import { withLayouts } from '../cluster/request.js'
 import { membersInDatabase } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { startSettings } from '../etcd/unit/found-start.js'
@@ -33,7 +34,7 @@ interface LocatedMember extends Pick<MemberToDestroy, 'home' | 'dataDirSharers'>
 
 /** Shows what is left of the cluster and, unless this is a plan, destroys it. Throws Failure. */
 export const destroy = (initialRun: Run): Promise<void> => {
-  const { leaving = [], ...given } = initialRun.inputs.desired
+  const { leaving = [], ...given } = initialRun.desired
   const run = withDesired(initialRun, { ...given, members: [...given.members, ...leaving] })
   return withSessions(run, async (sessions, cleanupSessions) => {
     const located = await findMembersToDestroy(run, sessions)
@@ -52,7 +53,8 @@ const findMembersToDestroy = async (
   run: Run,
   sessions: readonly HostSession[],
 ): Promise<readonly LocatedMember[]> => {
-  const { desired, explicitLayout } = run.inputs
+  const { desired } = run
+  const { explicitLayout } = run.inputs
   const hosts = await run.group('Find the members', () =>
     Promise.all(
       sessions.map(async (session, index) => {
@@ -114,13 +116,13 @@ const planAndDestroy = async (
   located: readonly LocatedMember[],
   opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
 ): Promise<void> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const inspected = await run.group('Inspect the hosts', () =>
     Promise.all(located.map(inspectMemberToDestroy)),
   )
-  const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, inspected))
+  const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(withLayouts(desired), inspected))
   if (desired.mode === 'plan') return
-  const { sites } = locatedByInputs(desired, opened.sessions)
+  const { sites } = locatedByInputs(withLayouts(desired), opened.sessions)
   const cleanupSites = overSessions(sites, opened.cleanupSessions)
   const hosts = desired.members.map((member, index) => ({ member, site: sites[index]! }))
   await applyStages(

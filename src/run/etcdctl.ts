@@ -22,7 +22,7 @@ const STATUS_MS = 2000
  * cannot be started, or its connection is lost.
  */
 export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Streams): Promise<number> => {
-  const { endpoints } = run.inputs.desired
+  const { endpoints } = run.desired
   if (endpoints.length > 0) {
     return withRunnerTools(run, async ({ etcdctl, attach }) => {
       const endpoint = call.endpoints ?? endpoints.join(',')
@@ -81,7 +81,7 @@ const firstServing = async ({ ci }: Run, candidates: readonly Candidate[]): Prom
 
 /** If `expect-cluster-id` is set, throws Failure unless an endpoint responds and all that do have that ID. */
 const requireExpectedCluster = async (
-  { inputs: { desired } }: Run,
+  { desired }: Run,
   etcdctl: EndpointRoute['run'],
   endpoints: string,
 ): Promise<void> => {

@@ -80,7 +80,7 @@ type Opener = ReturnType<typeof openerWithPinnedKeys>
  * sessions that it has.
  */
 const retryingBusyHosts = (run: Run, open: Opener): Opener => {
-  const { operation, health } = run.inputs.desired
+  const { operation, health } = run.desired
   const waitMs = isHealthCheck(operation) ? health.timeoutMs : BUSY_SSHD_MS
   const end = performance.now() + waitMs
   return async (members) => {
@@ -145,7 +145,7 @@ export const untilAnyHostAnswers = async (
   run: Run,
   open: () => Promise<OpenedSessions>,
 ): Promise<OpenedSessions> => {
-  const { members, operation, health } = run.inputs.desired
+  const { members, operation, health } = run.desired
   const end = performance.now() + (operation === 'health' ? health.timeoutMs : 0)
   for (;;) {
     const from = performance.now()

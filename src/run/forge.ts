@@ -116,8 +116,7 @@ export const withApprovedDigest = async (
   { ci, inputs, signal }: Run,
   source: GivenInputs,
 ): Promise<Inputs> => {
-  const { desired } = inputs
-  const subject = `${clusterNames(source)[0]} ${operationName({ operation: desired.operation, mode: 'plan' })}`
+  const subject = `${clusterNames(source)[0]} ${operationName({ operation: inputs.request.operation, mode: 'plan' })}`
   const { findApproval } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
   const result = await findApproval({ subject, files: clusterFiles(source) }, accessFor(ci, source, signal))
   if ('unmet' in result) {
@@ -127,5 +126,5 @@ export const withApprovedDigest = async (
   if ('unverified' in result) throw new Failure({ ...result.unverified, ...NOTHING_CHANGED })
   ci.info(`${result.reviewer} approved the plan in pull request #${result.pull}: ${result.digest}`)
   if (result.warning) ci.warning(result.warning)
-  return Object.freeze({ ...inputs, desired: Object.freeze({ ...desired, expectPlan: result.digest }) })
+  return { ...inputs, overrides: { ...inputs.overrides, expectPlan: result.digest } }
 }

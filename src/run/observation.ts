@@ -3,6 +3,7 @@ import { logDetail } from '../ci/port.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
+import { withLayouts } from '../cluster/request.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { Failure, retryWithOtherInputs } from '../failure.js'
 import type { Site } from '../host/site.js'
@@ -34,7 +35,7 @@ type ClusterWork = (observeCluster: () => Promise<Observation>) => Promise<void>
  * observes the cluster again on each call. Throws Failure.
  */
 export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> => {
-  const { operation, mode } = initialRun.inputs.desired
+  const { operation, mode } = initialRun.desired
   // Only the service and its files show whether a member would start again.
   if (!OPERATIONS[operation].configuresMembers && !isRestartOperation(operation)) {
     return withLocatedMembers(initialRun, (run, sites, cleanupSites) =>
@@ -42,7 +43,8 @@ export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> =
     )
   }
   return withSessions(initialRun, (sessions, cleanupSessions) => {
-    const find = createMemberFinder(initialRun, sessions)
+    const assumed = withLayouts(initialRun.desired)
+    const find = createMemberFinder(withDesired(initialRun, assumed), sessions)
     const observeCluster = (): Promise<Observation> =>
       initialRun.group(TITLE, async () => {
         const { desired, ...found } = await find()
@@ -60,7 +62,7 @@ export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> =
           observed,
         }
       })
-    const guess = { run: initialRun, sites: locatedByInputs(initialRun.inputs.desired, sessions).sites }
+    const guess = { run: initialRun, sites: locatedByInputs(assumed, sessions).sites }
     return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work)
   })
 }
@@ -69,7 +71,7 @@ const TITLE = 'Inspect the hosts'
 
 type Lockable = Pick<Observation, 'run' | 'sites'>
 
-const requiredLocks = ({ run, sites }: Lockable) => locksToTake({ desired: run.inputs.desired, sites })
+const requiredLocks = ({ run, sites }: Lockable) => locksToTake({ desired: withLayouts(run.desired), sites })
 
 /** The names are joined so that two sets of locks can be compared. */
 const lockNames = (lockable: Lockable): string =>
@@ -119,7 +121,7 @@ const runWithLocks = async (
 /** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
 export const observeHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
   run.group(TITLE, async () => {
-    const observed = await observe(run.inputs.desired, sites)
+    const observed = await observe(run.desired, sites)
     // Members that a search found were logged by that search.
     if (!sites.some(({ discovery }) => discovery)) logHosts(run, observed)
     logCluster(run, observed)

@@ -1,4 +1,4 @@
-import type { OperationAndMode, Mode, Modes, Operation } from '../cluster/operations.js'
+import type { Mode, Modes, Operation } from '../cluster/operations.js'
 import { withChangesOfRun } from './ending/state-of-run.js'
 import { health, healthWithoutWaiting } from './health/health.js'
 import { loadDeploy } from './lazy.js'
@@ -39,7 +39,8 @@ const HANDLERS: { readonly [O in Operation]: Readonly<Record<Modes[O], Operation
 }
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */
-export const performOperation = (run: Run, { operation, mode }: OperationAndMode): Promise<void> => {
+export const performOperation = (run: Run): Promise<void> => {
+  const { operation, mode } = run.desired
   const modes: Readonly<Partial<Record<Mode, OperationHandler>>> = HANDLERS[operation]
   const handler = modes[mode]
   if (handler === undefined) throw new Error(`${operation} has no mode ${mode}`)

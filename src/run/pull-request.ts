@@ -5,8 +5,9 @@
  */
 import { readFileSync } from 'node:fs'
 import { EVERY_ADDRESS, isLoopbackAddress } from '../cluster/addresses.js'
-import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { SshTarget } from '../cluster/member.js'
+import type { RunSettings } from '../cluster/request.js'
 import { errorClause, Failure, FIX_LISTED_PROBLEMS } from '../failure.js'
 import { isForPullRequest } from '../inputs/chosen-cluster.js'
 import { readOnDefaultBranch } from '../inputs/default-branch.js'
@@ -42,7 +43,7 @@ interface Objection {
 
 /** Throws Failure unless the default branch has every destination of the run's passwords. */
 export const requireReviewedDestinations = (
-  desired: Desired,
+  desired: RunSettings,
   source: Source,
   env: NodeJS.ProcessEnv,
 ): void => {
@@ -113,7 +114,7 @@ type Destinations = ReturnType<typeof destinationsIn>
 
 const MERGE_WITHOUT_PLAN = 'plan the change at a terminal, and merge it without this plan'
 
-const sshObjections = (desired: Desired, known: Destinations): readonly Objection[] => {
+const sshObjections = (desired: RunSettings, known: Destinations): readonly Objection[] => {
   const logins = stayingAndLeavingMembers(desired).map(({ ssh }) => ssh)
   if (logins.length === 0) return []
   // The owner of an ordinary account could replace sudo there, and read the password.
@@ -130,7 +131,7 @@ const sshObjections = (desired: Desired, known: Destinations): readonly Objectio
 }
 
 const hostKeyObjection = (
-  { ssh }: Desired,
+  { ssh }: RunSettings,
   known: Destinations,
   target: SshTarget,
 ): Objection | undefined => {
@@ -166,7 +167,7 @@ const isAcceptedWithoutKey = (jumps: readonly SshTarget[], known: Destinations, 
   [...known.jumps, ...known.members.map(({ ssh }) => ssh)].map(formatTarget).includes(formatTarget(target))
 
 /** With `ssh=` or `listen=`, etcdctl on a known host would log in to etcd at another address. */
-const addressObjections = (desired: Desired, known: Destinations): readonly Objection[] => {
+const addressObjections = (desired: RunSettings, known: Destinations): readonly Objection[] => {
   const addresses = known.members.flatMap(({ address, listen = [], ssh }) => [address, ssh.host, ...listen])
   const isKnown = (address: string): boolean =>
     [...addresses, EVERY_ADDRESS].includes(address) ||
@@ -192,7 +193,7 @@ const addressObjections = (desired: Desired, known: Destinations): readonly Obje
  * etcdctl runs on a host, with that host's CA file. A pull request can therefore still rotate the CA.
  */
 const clientObjections = (
-  { endpoints, mode }: Desired,
+  { endpoints, mode }: RunSettings,
   read: ReadInput,
   reviewed: ReadInput,
 ): readonly Objection[] => {

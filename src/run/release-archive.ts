@@ -3,7 +3,7 @@ import type { Run } from './run.js'
 
 /** Provides a release on the runner, with the mirror's login, which `Desired` lacks. Throws Failure. */
 export const obtainRelease = (
-  { inputs: { desired, secrets }, environment, ci, signal }: Run,
+  { desired, inputs: { secrets }, environment, ci, signal }: Run,
   { version, ...options }: { readonly version: string } & Pick<ObtainOptions, 'arch' | 'isForTools'>,
 ): Promise<ObtainedArchive> =>
   obtainArchive({

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { applyStages } from '../apply/apply-stages.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RestartOperation } from '../cluster/operations.js'
+import { withLayouts } from '../cluster/request.js'
 import { NOTHING_CHANGED } from '../failure.js'
 import { readBootFacts } from '../host/restarts.js'
 import { pathsNeededToStart } from '../plan/restart/start-obstacles.js'
@@ -32,7 +33,7 @@ const withBootFacts = async (
 ): Promise<Observed> => {
   const runnerBootId = await ownBootId()
   const boots = sites.map(async (site) => {
-    const paths = pathsNeededToStart(run.inputs.desired, hostOf(observed, { name: site.member }))
+    const paths = pathsNeededToStart(withLayouts(run.desired), hostOf(observed, { name: site.member }))
     const facts = await readBootFacts(site, operation, paths)
     // `runsAction` marks the host on which etcd-deploy itself is running.
     return facts.bootId === runnerBootId ? { ...facts, runsAction: true as const } : facts
@@ -69,7 +70,7 @@ const restartOrReboot =
       const run = withDesired(observation.run, target)
       const checks = finalChecks(run, { plan, observed, sites })
       const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
-      const find = createMemberFinder(initialRun, sites)
+      const find = createMemberFinder(withDesired(initialRun, withLayouts(initialRun.desired)), sites)
       const observeAgain = async () => {
         const { desired, ...found } = await find()
         return {

@@ -3,6 +3,7 @@ import { type Ci, POST_STEP_STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { isOperationName } from '../cluster/operations.js'
+import { type RunSettings, type ResolvedSettings, assumedState } from '../cluster/request.js'
 import { type Failure, failureFacts } from '../failure.js'
 import type { Attempt } from '../health/attempts.js'
 import { reportedVerdict } from '../health/verdict.js'
@@ -58,8 +59,8 @@ export interface TerminalHooks {
 export interface Run {
   readonly ci: Ci
   readonly inputs: Inputs
-  /** The desired state as the inputs gave it. Locating the members and each step replace `inputs.desired`. */
-  readonly inputDesired: Desired
+  /** The state to reach: first as the request assumes it, then as discovered, or the target of a step. */
+  readonly desired: ResolvedSettings
   readonly environment: RunEnvironment
   readonly terminal?: TerminalHooks
   readonly phases: Phases
@@ -83,7 +84,10 @@ export interface Run {
 }
 
 /** The part of a run that finding the members needs. */
-export type DiscoveryContext = Pick<Run, 'inputs'> & { readonly ci: Pick<Ci, 'warning'> }
+export interface DiscoveryContext extends Pick<Run, 'inputs'> {
+  readonly desired: Desired
+  readonly ci: Pick<Ci, 'warning'>
+}
 
 export interface RunOptions extends Pick<Run, 'ci' | 'inputs' | 'environment' | 'startedAt' | 'signal'> {
   readonly abort: (reason: Failure) => void
@@ -99,7 +103,7 @@ const withoutRoutineLines = (ci: Ci): Ci =>
 export const newRun = (options: RunOptions): Run => {
   const { inputs, environment, startedAt, signal, abort, maskSecret } = options
   // `status` prints only its table.
-  const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(options.ci) : options.ci
+  const ci = inputs.request.operation === 'status' ? withoutRoutineLines(options.ci) : options.ci
   const phases = new Phases()
   const progress: Progress = { ...NO_RESULTS, position: 'before its first part' }
   const activity = makeActivityReporter((text, ms) =>
@@ -112,7 +116,7 @@ export const newRun = (options: RunOptions): Run => {
   return {
     ci,
     inputs,
-    inputDesired: inputs.desired,
+    desired: assumedState(inputs.request, inputs.overrides),
     environment,
     phases,
     activity,
@@ -139,13 +143,13 @@ export const newRun = (options: RunOptions): Run => {
   }
 }
 
-/**
- * Returns the same run with another `Desired` in its inputs, such as the target of a step. Both share their
- * progress.
- */
-export const withDesired = <R extends DiscoveryContext>(run: R, desired: Desired): R => ({
+/** Returns the same run with another state to reach, such as a step's target. Both share their progress. */
+export const withDesired = <R extends Pick<Run, 'desired'>, D extends ResolvedSettings>(
+  run: R,
+  desired: D,
+): R & { readonly desired: D } => ({
   ...run,
-  inputs: { ...run.inputs, desired },
+  desired,
 })
 
 export interface RunEnd {
@@ -164,7 +168,7 @@ export interface RunEnd {
   readonly clusterName?: string | undefined
 }
 
-const targetsOf = ({ members, endpoints }: Desired): Outcome['targets'] =>
+const targetsOf = ({ members, endpoints }: RunSettings): Outcome['targets'] =>
   endpoints.length > 0
     ? endpoints.map((endpoint) => ({ name: '', endpoint }))
     : members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl }))
@@ -183,10 +187,10 @@ export const buildOutcome = ({
   ...(run?.progress ?? NO_RESULTS),
   operation: isOperationName(operation) ? operation : 'deploy',
   ...(clusterName !== undefined && { clusterName }),
-  targets: run && targetsOf(run.inputs.desired),
+  targets: run && targetsOf(run.desired),
   healthy: failure === undefined && run?.progress.verdict?.healthy === true,
   ...(run?.progress.verdict && { verdict: reportedVerdict(run.progress.verdict) }),
-  destroy: run?.inputs.desired.destroy,
+  destroy: run?.desired.destroy,
   failure: failure === undefined ? undefined : failureFacts(failure),
   service: failure === undefined ? undefined : run?.progress.service,
   cancelled: cancelled && failure !== undefined,

@@ -51,7 +51,8 @@ export interface RunnerTools {
  * the endpoints serve. Throws Failure if the runner cannot get an etcdctl.
  */
 export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) => Promise<T>): Promise<T> => {
-  const { desired, secrets } = run.inputs
+  const { desired } = run
+  const { secrets } = run.inputs
   const binary = await findTool(run, 'etcdctl')
   await mkdir(run.environment.tempDir, { recursive: true })
   const tempDir = await mkdtemp(join(run.environment.tempDir, CERTIFICATE_DIR_PREFIX))
@@ -108,7 +109,7 @@ export const sampleLocalKeys = async (path: string, dbSize: number): Promise<rea
 
 /** Returns the binary that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */
 export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
-  const binary = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED_VERSION))
+  const binary = await findTool(run, snapshotTool(run.desired.release.version || RECOMMENDED_VERSION))
   return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs)
 }
 
@@ -124,7 +125,7 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
       return found
     }
     // The binaries of any supported release work with any member.
-    const version = run.inputs.desired.release.version || RECOMMENDED_VERSION
+    const version = run.desired.release.version || RECOMMENDED_VERSION
     const why = found === undefined ? `no ${tool} on PATH` : `${found} cannot be used (${unusable})`
     run.ci.info(`${why}: using the one from etcd ${version}`)
     const arch = archOfMachine(MACHINES[process.arch] ?? process.arch, 'this machine')

@@ -2,6 +2,7 @@
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { isHealthCheck, type Operation, OPERATIONS } from '../cluster/operations.js'
+import { withLayouts } from '../cluster/request.js'
 import { Failure, errorSentence, RUN_AGAIN, NOTHING_CHANGED } from '../failure.js'
 import { isOutputSafeToLog } from '../host/loggable-output.js'
 import { type HeldLock, holdLock, type RunLock } from '../host/lock.js'
@@ -40,12 +41,12 @@ type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
 
 /** Runs `work` with a session to every host, and then closes them. Throws Failure if one fails to open. */
 export const withSessions = async <T>(run: Run, work: SessionWork<T>): Promise<T> => {
-  const members = stayingAndLeavingMembers(run.inputs.desired)
+  const members = stayingAndLeavingMembers(run.desired)
   const sessions = await connectToHosts(run, async (options) => {
     const opened = await retryingOpener(run, members, options, 'all')()
     if (opened.failures.length === 0) return opened.sessions
     await closeSessions(opened.sessions)
-    const { operation } = run.inputs.desired
+    const { operation } = run.desired
     const suggestsWait = operation === 'deploy' && run.inputs.waitForHostsMs === 0
     const lostAdvice = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation]
     const advised = opened.failures.map((failure) =>
@@ -86,7 +87,7 @@ export const withReachableHosts = async <T>(
   work: WorkOnReachable<T>,
   withoutRoot?: WorkWithoutRoot<T>,
 ): Promise<T> => {
-  const { members, operation } = run.inputs.desired
+  const { members, operation } = run.desired
   let failures: Logins['failures'] = new Map()
   const sessions = await connectToHosts(run, async (options) => {
     const open = retryingOpener(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any')
@@ -118,9 +119,9 @@ export const withReachableHosts = async <T>(
 const isRootSession = ({ whyNotRoot }: HostSession): boolean => whyNotRoot === undefined
 
 /** Warns of hosts on which sudo logs the input or output of commands, unless this run sends no secrets. */
-const warnOfSudoLogs = ({ ci, inputs }: Run, sessions: readonly HostSession[]): void => {
-  if (['health', 'status', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser) return
-  const loggingHosts = stayingAndLeavingMembers(inputs.desired).flatMap(({ name, ssh: { user } }) => {
+const warnOfSudoLogs = ({ ci, desired, inputs }: Run, sessions: readonly HostSession[]): void => {
+  if (['health', 'status', 'snapshots'].includes(desired.operation) && !desired.etcdUser) return
+  const loggingHosts = stayingAndLeavingMembers(desired).flatMap(({ name, ssh: { user } }) => {
     const streams = sessions.find(({ member }) => member === name)?.sudoRecords
     return streams ? { name, user, streams } : []
   })
@@ -140,7 +141,7 @@ const connectToHosts = (
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> =>
   run.group(
-    `Connect to ${count(stayingAndLeavingMembers(run.inputs.desired).length, 'host')} over SSH`,
+    `Connect to ${count(stayingAndLeavingMembers(run.desired).length, 'host')} over SSH`,
     async () => {
       const opening = openSessionsWithDebugLog(run, open)
       try {
@@ -191,7 +192,8 @@ const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Se
 
 export const sshOptions = ({
   ci,
-  inputs: { desired, secrets, commands, keyring },
+  desired,
+  inputs: { secrets, commands, keyring },
   environment,
 }: Run): OpenOptions => ({
   auth: {
@@ -205,7 +207,7 @@ export const sshOptions = ({
   knownHosts: desired.ssh.knownHosts,
   hostKeyChecking: desired.ssh.hostKeyChecking,
   jumps: desired.ssh.jumps,
-  firstCommand: unitQuery(desired),
+  firstCommand: unitQuery(withLayouts(desired)),
   ...(commands.sshProxy !== '' && {
     proxy: {
       command: commands.sshProxy,
@@ -253,7 +255,7 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
     run: run.environment.runUrl || 'a run from a command line',
     actor: run.environment.actor,
     since: run.startedAt.toISOString(),
-    operation: run.inputDesired.operation,
+    operation: run.inputs.request.operation,
   }
   let held: HeldLock | undefined
   let isHeld = false
@@ -309,7 +311,7 @@ export const withLocatedMembers = (
   work: HostWork,
   withoutRoot?: WorkWithoutRoot<void>,
 ): Promise<void> => {
-  const { operation, mode } = initialRun.inputs.desired
+  const { operation, mode } = initialRun.desired
   const { hosts, locks } = OPERATIONS[operation]
   const findAndWork: WorkOnReachable<void> = async (opened, openedForCleanup, logins) => {
     const located = await findMembers(initialRun, opened).catch(async (error: unknown) => {

@@ -1,7 +1,8 @@
 /** Interactive approval for a cluster in etcd-clusters.yml: show the plan, ask, and apply only that plan. */
 import type { Ci } from '../ci/port.js'
-import { DEFAULT_KEEP, type Desired } from '../cluster/desired.js'
+import { DEFAULT_KEEP } from '../cluster/desired.js'
 import { OPERATIONS } from '../cluster/operations.js'
+import { type RunSettings, assumedState } from '../cluster/request.js'
 import { Failure, NOTHING_CHANGED } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
 import type { InputName } from '../inputs/table.js'
@@ -36,7 +37,7 @@ export interface Approval {
 type ShownPlan = Omit<ReadyPlan, 'units'>
 
 /** A backup needs approval only if `snapshot-keep` or `remove-old-data` could make it delete more. */
-export const mayNeedApproval = (desired: Desired, setByInvocation: readonly InputName[]): boolean => {
+export const mayNeedApproval = (desired: RunSettings, setByInvocation: readonly InputName[]): boolean => {
   if (desired.mode === 'plan') return false
   if (desired.operation !== 'backup') return OPERATIONS[desired.operation].reportsChange
   const mayDeleteMore = !desired.snapshot.isKeepOmitted || setByInvocation.includes('remove-old-data')
@@ -50,11 +51,11 @@ export const mayNeedApproval = (desired: Desired, setByInvocation: readonly Inpu
  */
 export const performAfterApproval = async (inputs: Inputs, approval: Approval): Promise<void> => {
   const { setByInvocation, start } = approval
-  const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.desired) : ''
-  const requested = withConfirm(inputs.desired, givenConfirm)
+  const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.request) : ''
+  const requested = assumedState(inputs.request, { confirm: givenConfirm })
   const log = logWithoutRepeats(approval.ci)
-  const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first)
-  if (requested.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
+  const planning = start({ ...inputs, overrides: { confirm: givenConfirm, mode: 'plan' } }, log.first)
+  if (requested.operation !== 'deploy') await performOperation(planning)
   // `planOrFinishDeploy` returns true if it has finished the deploy itself, because there was nothing to ask.
   else if (await (await loadDeploy()).planOrFinishDeploy(planning, () => start(inputs, log.second))) return
   const { plan, planDigest = '' } = planning.progress
@@ -69,11 +70,11 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
     log.markShown(planTitle(plan, approval.clusterName))
   }
   const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '')
-  const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest }
+  const overrides = { confirm, expectPlan: requested.expectPlan || planDigest }
   // `openEnd` is set if the plan cannot show what follows its last step.
   const promptsOnNewPlan = requested.expectPlan === '' && plan.openEnd !== undefined
-  const applying = start({ ...inputs, desired: approved, promptsOnNewPlan }, log.second)
-  await performOperation(applying, requested).catch((error: unknown) => {
+  const applying = start({ ...inputs, overrides, promptsOnNewPlan }, log.second)
+  await performOperation(applying).catch((error: unknown) => {
     if (requested.expectPlan !== '' || !isNotApproved(error)) throw error
     if (!promptsOnNewPlan || !applying.progress.changed) throw rewordForPrompt(error)
     return performRest(inputs, approval, applying.progress)
@@ -94,13 +95,7 @@ const performRest = async (inputs: Inputs, approval: Approval, earlier: Progress
   })
 }
 
-const confirmValue = ({ destroy, restore }: Desired): string => (destroy ?? restore)?.confirm ?? ''
-
-const withConfirm = (desired: Desired, confirm: string): Desired => ({
-  ...desired,
-  ...(desired.destroy && { destroy: { ...desired.destroy, confirm } }),
-  ...(desired.restore && { restore: { ...desired.restore, confirm } }),
-})
+const confirmValue = ({ destroy, restore }: RunSettings): string => (destroy ?? restore)?.confirm ?? ''
 
 /**
  * Checks whether a backup deletes more than a routine backup: more snapshots than the `snapshot-keep` stored
@@ -127,7 +122,7 @@ export const deletesMoreThanUsual = (
  * set, the user must type its value instead.
  */
 export const requireApproval = async (
-  requested: Desired,
+  requested: RunSettings,
   shown: ShownPlan,
   { prompt, clusterName }: Pick<Approval, 'prompt' | 'clusterName'>,
 ): Promise<void> => {

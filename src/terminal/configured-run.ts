@@ -1,4 +1,5 @@
 /** Runs an operation on a cluster in etcd-clusters.yml outside CI: finds keys, and asks before a change. */
+import { assumedState } from '../cluster/request.js'
 import type { Source } from '../inputs/source.js'
 import { performOperation } from '../run/operations.js'
 import { ANY_CLUSTER_ID, type Approval, mayNeedApproval, performAfterApproval } from './approval.js'
@@ -19,7 +20,7 @@ export const performOnConfiguredCluster = async (job: ConfiguredJob): Promise<vo
   const read: Source['read'] = (name) =>
     asksForId && name === 'confirm' ? ANY_CLUSTER_ID : source.read(name)
   const { inputs, log } = await readWithFoundKeys({ ...job, source: { ...source, read } })
-  if (isApproved || !mayNeedApproval(inputs.desired, setByInvocation))
-    return performOperation(start(inputs, log), inputs.desired)
+  if (isApproved || !mayNeedApproval(assumedState(inputs.request, inputs.overrides), setByInvocation))
+    return performOperation(start(inputs, log))
   return performAfterApproval(inputs, { ...job, ci: log, setByInvocation, prompt: processPrompt() })
 }

@@ -89,7 +89,7 @@ const openRun = async (
     ? await readWithFoundKeys({ ...context, source, parse })
     : { inputs: parse(source, undefined), log: ci }
   for (const warning of inputs.warnings) ci.warning(warning)
-  requireReviewedDestinations(inputs.desired, source, env)
+  requireReviewedDestinations(inputs.request, source, env)
   return newRun({
     ...context,
     ci: log,

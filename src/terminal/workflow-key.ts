@@ -65,12 +65,7 @@ export const workflowKeyCheck = (invocation: Invocation) => {
 }
 
 /** Returns the members whose hosts the plan adds, and those whose hosts the workflows have used so far. */
-const splitHosts = (
-  { inputs: { desired } }: Run,
-  plan: ReadyPlan,
-  { hosts }: Observed,
-  { cluster }: Source,
-) => {
+const splitHosts = ({ desired }: Run, plan: ReadyPlan, { hosts }: Observed, { cluster }: Source) => {
   const isKnown = ({ name }: Member): boolean =>
     hosts.some(({ member, hasMemberData, destroyed }) => member === name && (hasMemberData || destroyed))
   // The key is authorized after the first deploy, so only a cluster that is created again is checked.
@@ -88,7 +83,7 @@ const splitHosts = (
 }
 
 /** A recovery must not wait for the workflows, and a run that has begun must not stop halfway. */
-const mustGoOn = ({ inputs: { desired }, progress }: Run, plan: ReadyPlan, { cluster }: Observed): boolean =>
+const mustGoOn = ({ desired, progress }: Run, plan: ReadyPlan, { cluster }: Observed): boolean =>
   desired.operation === 'restore' ||
   desired.forceNewCluster !== undefined ||
   cluster === undefined ||
@@ -106,7 +101,7 @@ const worksOnAny = async (
 const keyPathOf = ({ folder }: KeyRecord): string => join(folder, KEY_FILE_NAMES['ssh-private-key'])
 
 /** Undefined if this machine has no such key, or could use it only after asking for its passphrase. */
-const findWorkflowKey = async ({ inputs: { desired }, environment, maskSecret }: Run) => {
+const findWorkflowKey = async ({ desired, environment, maskSecret }: Run) => {
   const { env } = process
   const addresses = stayingAndLeavingMembers(desired).map(({ address }) => address)
   const { records } = findKeyRecords(addresses, desired.certificates.caPem, env)
@@ -148,7 +143,7 @@ const tryLogin = async (run: Run, member: string, target: SshTarget, keys: Login
 
 /** Returns an `ssh-copy-id` with the route, the host keys and the personal key that this run uses. */
 const authorizeCommand = (
-  { inputs: { desired, commands } }: Run,
+  { desired, inputs: { commands } }: Run,
   target: SshTarget,
   record: KeyRecord,
   { source: { clustersFile, cluster }, flags }: Invocation,

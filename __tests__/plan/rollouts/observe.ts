@@ -3,6 +3,7 @@ import { type Desired, stayingAndLeavingMembers } from '../../../src/cluster/des
 import type { Member } from '../../../src/cluster/member.js'
 import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
 import type { ClusterObserved, Observed, UpgradeFacts } from '../../../src/cluster/observed.js'
+import { assumedState } from '../../../src/cluster/request.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import type { Site } from '../../../src/host/site.js'
 import { readInputs } from '../../../src/inputs/read.js'
@@ -40,7 +41,7 @@ const COMMON_INPUTS: RunInputs = {
 
 const parseInputs = memoized(describeInputs, (inputs: RunInputs): Desired => {
   const texts = { ...COMMON_INPUTS, ...withAddresses(inputs, addressOf) }
-  return readInputs((name) => texts[name] || (DEFAULTS.get(name) ?? ''), {}, w.now).desired
+  return assumedState(readInputs((name) => texts[name] || (DEFAULTS.get(name) ?? ''), {}, w.now).request)
 })
 
 const everyone = Array.from({ length: MAX_HOSTS }, (_, index) => memberAt(addressOf(index + 1)))

@@ -15,6 +15,7 @@ import { replay } from '../../../src/report/replay.js'
 import { type Decision, decideNextStep } from '../../../src/run/deploy/decide.js'
 import type { Run } from '../../../src/run/run.js'
 import { outcome } from '../../report/samples.js'
+import { requestOf } from '../../request.fixture.js'
 import { readyOf } from '../acts.js'
 import { running } from '../change/fixtures.js'
 import * as w from '../fixtures.js'
@@ -24,8 +25,8 @@ const decide = (desired: Desired, observed: Observed, given = desired, previous?
   const ci = { info: () => {}, debug: () => {}, warning: () => {} }
   const run = {
     ci,
-    inputs: { desired },
-    inputDesired: given,
+    desired,
+    inputs: { request: requestOf(given) },
     progress: {},
     startedAt: w.now,
   } as unknown as Run
@@ -157,7 +158,7 @@ describe('the error for an expect-plan digest that does not match the current pl
   const approved = digestOf(upgrade, before)
   const ofOtherRelease = formatDigest({
     ...parseDigest(approved)!,
-    release: digestOrigin(upgrade, `${version}1`).release,
+    release: digestOrigin(requestOf(upgrade), `${version}1`).release,
   })
   const args = { etcd: { ...upgrade.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } }
 

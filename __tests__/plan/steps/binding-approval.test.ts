@@ -11,6 +11,7 @@ import { planLines } from '../../../src/report/lines.js'
 import { decideNextStep, type Decision } from '../../../src/run/deploy/decide.js'
 import type { Run } from '../../../src/run/run.js'
 import { IS_LONG_RUN } from '../../long.js'
+import { requestOf } from '../../request.fixture.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
 import { buildFixture } from '../states/fixtures.js'
@@ -23,7 +24,13 @@ const runWith = (desired: Desired) => {
   const ci = { info: print, notice: print, warning: (message: Message) => print(renderMessage(message)) }
   return {
     lines,
-    run: { ci, inputs: { desired }, inputDesired: desired, progress: {}, startedAt: w.now } as unknown as Run,
+    run: {
+      ci,
+      desired,
+      inputs: { request: requestOf(desired) },
+      progress: {},
+      startedAt: w.now,
+    } as unknown as Run,
   }
 }
 

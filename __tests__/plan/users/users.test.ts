@@ -9,6 +9,7 @@ import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
 import { decideNextStep } from '../../../src/run/deploy/decide.js'
 import type { Run } from '../../../src/run/run.js'
+import { requestOf } from '../../request.fixture.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { changed, running } from '../change/fixtures.js'
 import { expectWording } from '../findings.js'
@@ -342,8 +343,8 @@ describe('the approval of a plan with users', () => {
     const ci = { info: () => {}, warning: () => {} }
     const run = {
       ci,
-      inputs: { desired },
-      inputDesired: desired,
+      desired,
+      inputs: { request: requestOf(desired) },
       progress: {},
       startedAt: w.now,
     } as unknown as Run

@@ -3,6 +3,7 @@
  * dies in between leaves the same work to the next one.
  */
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
+import { withLayouts } from '../../cluster/request.js'
 import { RESTORE_CANCELLED_ENTRY } from '../../cluster/roll/history.js'
 import { errorSentence, Failure, advisedRun, nextStepOf } from '../../failure.js'
 import { rollBackRestore, readRestoreHostFacts } from '../../host/restore.js'
@@ -36,7 +37,7 @@ export const cancelRestore = async (
       ...host,
       site: {
         ...host.site,
-        layout: layoutOfRestore(context.desired, context.observed, observed) ?? host.site.layout,
+        layout: layoutOfRestore(withLayouts(context.desired), context.observed, observed) ?? host.site.layout,
       },
       beforeRestore,
     }

@@ -5,6 +5,7 @@
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
+import { withLayouts } from '../../cluster/request.js'
 import { JOINS_ROLLOUT_ENTRY, ONLY_MEMBER_ENTRY } from '../../cluster/roll/history.js'
 import { sameRaftMembers, hasStaleRaftBug } from '../../cluster/status/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
@@ -144,7 +145,8 @@ const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: 
   const { desired, observed, startedAt, say } = context
   const facts = hostOf(observed, host.member)
   // A leaving member stays in its old layout when the others move to a new one.
-  const layout = !facts.adopted && ourMemberHoldsData(facts) ? layoutInUnit(desired, facts) : host.site.layout
+  const layout =
+    !facts.adopted && ourMemberHoldsData(facts) ? layoutInUnit(withLayouts(desired), facts) : host.site.layout
   const paths = await retireRemovedMember({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)

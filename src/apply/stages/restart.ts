@@ -1,8 +1,8 @@
 // The stages of `restart` and `reboot`. A turn is one member's part of the operation. A frozen member has a
 // process that does not answer, and is restarted first. A process that is only suspended can be resumed.
-import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
+import { type ResolvedSettings, withLayouts } from '../../cluster/request.js'
 import type { RolloutResult, RolloutTask } from '../../engine/driver.js'
 import {
   requireServicesBack,
@@ -43,7 +43,7 @@ export interface RestartContext extends VerifyingContext {
   /** The run, for the hosts' journals. */
   readonly caller: Omit<AuditEntry, 'what'>
   /** Locates and observes the members again, as for a plan. Throws Failure. */
-  readonly observeAgain: () => Promise<{ readonly desired: Desired; readonly observed: Observed }>
+  readonly observeAgain: () => Promise<{ readonly desired: ResolvedSettings; readonly observed: Observed }>
 }
 
 type RestartItem = StageItems['reboot']
@@ -74,12 +74,12 @@ const needsRestartAfterHook = async (
   else if (ifNeeded) context.say(`${member}: needs ${needsReboot === 'yes' ? 'a' : 'no'} reboot: ${reason}`)
   if (ifNeeded && needsReboot !== 'yes') return false
   const obstacles = [
-    ...restartObstacleFindings(desired, observed, member, new Date()),
+    ...restartObstacleFindings(withLayouts(desired), observed, member, new Date()),
     ...disabledServiceFindings(desired, hostOf(observed, { name: member }), facts),
   ]
   const desiredMember = desired.members.find(({ name }) => name === member)!
   // The restart also applies manual edits of etcd's settings, which the hook may have made since the plan.
-  const newEdits = pendingEdits(desired, observed, desiredMember)
+  const newEdits = pendingEdits(withLayouts(desired), observed, desiredMember)
     .map(({ description }) => description)
     .filter((description) => !plannedEdits.includes(description))
   if (obstacles.length === 0 && newEdits.length > 0)

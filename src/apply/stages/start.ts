@@ -1,4 +1,5 @@
 import { shell } from '../../advised-command.js'
+import { withLayouts } from '../../cluster/request.js'
 import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
@@ -81,7 +82,7 @@ const waitUntilServing = async (
 ): Promise<Outcome> => {
   const { desired, observed, activity, signal, startedAt } = context
   // If the cluster already has a quorum, the following stages need every one of these members.
-  const { quorum, waiting: alreadyRunning } = quorumShortfall(desired, observed, startedAt) ?? {
+  const { quorum, waiting: alreadyRunning } = quorumShortfall(withLayouts(desired), observed, startedAt) ?? {
     quorum: starting.length,
     waiting: 0,
   }

@@ -1,4 +1,5 @@
 import { parentOf } from '../../cluster/paths.js'
+import { withLayouts } from '../../cluster/request.js'
 import { ensureDirectories, putFiles } from '../../host/files.js'
 import type { StageItems } from '../../plan/stage.js'
 import { addedTlsFiles, firstCertificateRequest } from '../../plan/state/added-tls.js'
@@ -24,7 +25,7 @@ const adoptedFactsOf = ({ observed }: IssuingContext, { member }: HostContext): 
 export const issueFirstPair = (context: IssuingContext, host: HostContext): Promise<CertificatePair> =>
   context.fileProvider.issue(
     host.member,
-    firstCertificateRequest(context.desired, host.member, adoptedFactsOf(context, host)),
+    firstCertificateRequest(withLayouts(context.desired), host.member, adoptedFactsOf(context, host)),
   )
 
 /** Writes the CA file, key and certificate of members that have none, all at once. Throws Failure. */

@@ -4,8 +4,9 @@
  * records in the journal that its settings are staged, and the run that ends the rollout records the end on
  * every host.
  */
-import { type Desired, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
+import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { RunSettings } from '../../cluster/request.js'
 import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
 import { currentFlags } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
@@ -96,8 +97,10 @@ export const hasStagedSettings = (plan: Step, { settingsHistories = [] }: Observ
   (plan.rollout !== undefined || settingsHistories.some(isStaged))
 
 /** Checks whether a member that joins now may replace one that has crashed in an unfinished rollout. */
-export const joinsDuringRollout = ({ stopAfter }: Desired, { settingsHistories = [] }: Observed): boolean =>
-  stopAfter !== undefined || settingsHistories.some(isStaged)
+export const joinsDuringRollout = (
+  { stopAfter }: RunSettings,
+  { settingsHistories = [] }: Observed,
+): boolean => stopAfter !== undefined || settingsHistories.some(isStaged)
 
 /** Checks whether a step completes staged settings, or rolls them back. */
 export const endsStagedSettings = (plan: Step, observed: Observed): boolean =>

@@ -5,6 +5,7 @@ import { groupBy } from '../../cluster/group-by.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { STATE_DIR } from '../../cluster/paths.js'
+import type { RunSettings } from '../../cluster/request.js'
 import type { BootFacts, RunningService } from '../../cluster/roll/restarts.js'
 import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
@@ -67,7 +68,7 @@ const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
  * this only if `before-member` has run or is not set, because that hook may stop them.
  */
 export const disabledServiceFindings = (
-  { roll }: Desired,
+  { roll }: RunSettings,
   host: HostObserved,
   { services }: BootFacts,
 ): readonly Finding[] => {

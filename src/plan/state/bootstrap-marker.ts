@@ -1,5 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { formatVersion, parseVersion } from '../../cluster/version.js'
 import { when } from '../findings.js'
 
@@ -16,7 +17,7 @@ const PLAIN_TOKEN = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/
  * The marker distinguishes an unfinished bootstrap from a cluster that has lost disks. So it must be on every
  * host before the first member starts, and must be removed as soon as the cluster is healthy.
  */
-export const bootstrapMarker = (desired: Desired): string =>
+export const bootstrapMarker = (desired: RunSettings): string =>
   [
     `${TOKEN}${desired.etcd.clusterToken}`,
     membersLine(desired),

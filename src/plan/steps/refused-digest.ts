@@ -1,11 +1,11 @@
-import type { Desired } from '../../cluster/desired.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { Failure, NOTHING_CHANGED } from '../../failure.js'
 import { PLAN_NOT_APPROVED, planAgainAdvice } from '../blocked.js'
 import { allStages, type ReadyPlan } from '../plan.js'
 import { type DigestParts, parseDigest } from './digest-format.js'
 
 /** Explains why `expect-plan` does not approve a plan whose own digest is `digest`. */
-export const refusedDigestFailure = (plan: ReadyPlan, digest: string, desired: Desired): Failure => {
+export const refusedDigestFailure = (plan: ReadyPlan, digest: string, desired: RunSettings): Failure => {
   const [approved, present] = [parseDigest(desired.expectPlan), parseDigest(digest)]
   const isDone = allStages(plan).every(({ kind }) => kind === 'verify')
   const inputs = approved && present ? changedInputs(approved, present) : []
@@ -41,7 +41,7 @@ const INPUT_PARTS = [
 const changedInputs = (approved: DigestParts, present: DigestParts): readonly string[] =>
   INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name)
 
-const describeCause = (inputs: readonly string[], isOtherRelease: boolean, desired: Desired): string => {
+const describeCause = (inputs: readonly string[], isOtherRelease: boolean, desired: RunSettings): string => {
   const release = 'another release of etcd-deploy made the approved plan'
   if (inputs.length > 0)
     return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`

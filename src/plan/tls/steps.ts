@@ -8,6 +8,7 @@ import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, isInputSet } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { RunSettings } from '../../cluster/request.js'
 import type { TargetState, TlsStep } from '../../cluster/target.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
@@ -29,14 +30,14 @@ import { fillUnsetInputs } from '../unset-inputs/retained-inputs.js'
 import { tlsObstacles } from './obstacles.js'
 
 /** Returns the hosts of the members that stay and have another tool's unit; none unless `tls` is set. */
-const hostsToSecure = ({ tls, members }: Desired, observed: Observed): readonly AdoptedMember[] =>
+const hostsToSecure = ({ tls, members }: RunSettings, observed: Observed): readonly AdoptedMember[] =>
   (tls === undefined ? [] : members)
     .map((member) => hostOf(observed, member))
     .filter(isAdopted)
     .filter((host) => managerOf(host) === 'other-tool')
 
 /** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
-export const pendingTlsSteps = (desired: Desired, observed: Observed): readonly TlsStep[] =>
+export const pendingTlsSteps = (desired: RunSettings, observed: Observed): readonly TlsStep[] =>
   TLS_STEPS.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) =>
     hostsToSecure(desired, observed).some((host) => lacksTlsStep(nextStartFlags(host), step)),
   )

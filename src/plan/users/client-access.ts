@@ -1,6 +1,6 @@
 /** Checks what clients can do with their certificates under authentication, for plans and for `health`. */
 import { ROOT } from '../../cluster/auth/users.js'
-import type { Desired } from '../../cluster/desired.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { when } from '../findings.js'
 import type { Finding } from '../plan.js'
 import { type ClusterAuth, deployUserNames } from './client-auth.js'
@@ -8,7 +8,7 @@ import { checkGatewayImpersonation } from './gateway-identity.js'
 
 /** Reports clients that would get more access than their user has, and certificates that have no user. */
 export const checkClientAccess = (
-  desired: Desired,
+  desired: RunSettings,
   auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
   const { findings, warnings } = checkGatewayImpersonation(desired, auth)
@@ -16,7 +16,7 @@ export const checkClientAccess = (
 }
 
 const missingUserWarnings = (
-  desired: Desired,
+  desired: RunSettings,
   { authConfigs, currentAuth, willAuthBeOn }: ClusterAuth,
 ): readonly string[] => {
   const { users = [], certificates } = desired

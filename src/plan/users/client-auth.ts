@@ -3,6 +3,7 @@ import { ROOT, type AuthObserved, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { commonNameOf } from '../../etcd/common-name.js'
 import { isOnValue } from '../../etcd/flags/catalogue.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -94,7 +95,7 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
 
 /** Returns the etcd users that etcd-deploy logs in as. */
 export const deployUserNames = (
-  { etcdUser }: Desired,
+  { etcdUser }: RunSettings,
   authConfigs: readonly ClientAuthConfig[],
 ): readonly string[] =>
   etcdUser === undefined

@@ -6,13 +6,13 @@
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { ROOT, showName } from '../../cluster/auth/users.js'
-import type { Desired } from '../../cluster/desired.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding } from '../plan.js'
 import { type ClusterAuth, deployUserNames } from './client-auth.js'
 
 const adviceOnImpersonation = (
-  { users = [], etcdUser }: Desired,
+  { users = [], etcdUser }: RunSettings,
   { currentAuth }: ClusterAuth,
   exposedUsers: readonly string[],
 ): string => {
@@ -45,7 +45,7 @@ const adviceOnImpersonation = (
  * the user is already exposed, or would be exposed only on loopback.
  */
 export const checkGatewayImpersonation = (
-  desired: Desired,
+  desired: RunSettings,
   auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
   const { authConfigs, currentAuth, willAuthBeOn, changes } = auth

@@ -1,5 +1,5 @@
-import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { describeUnfinishedTurn, type UnfinishedTurn, waitsForHook } from '../../cluster/roll/turn.js'
 import { stageKindsOf } from '../stages/planners.js'
 import { hasAfterHook, recordedTurns } from '../state/unfinished-turns.js'
@@ -10,7 +10,7 @@ const adviceWithoutHook = (turn: UnfinishedTurn): string =>
     : 'this run has no after-member, so it ends that turn without the hook'
 
 /** Warns of each member whose `after-member` hook an earlier run did not run, if the operation has hooks. */
-export const unfinishedTurnWarnings = (desired: Desired, observed: Observed): readonly string[] =>
+export const unfinishedTurnWarnings = (desired: RunSettings, observed: Observed): readonly string[] =>
   recordedTurns(observed)
     .filter(({ needsHook }) => needsHook && stageKindsOf(desired.operation).includes('finish-turns'))
     .map(

@@ -1,6 +1,7 @@
 /** The operation `backup`, and its plan. */
 import { applyStages } from '../../apply/apply-stages.js'
 import type { Observed } from '../../cluster/observed.js'
+import { withLayouts } from '../../cluster/request.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { NOTHING_CHANGED } from '../../failure.js'
 import type { Site } from '../../host/site.js'
@@ -21,12 +22,11 @@ import { snapshotsForPlan } from './snapshots.js'
 
 /**
  * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
- * which snapshots and old data are deleted. `initialRun` has the inputs as given, and `run` has them adjusted
- * to the members that were found. Throws Failure if no member can provide the snapshot, or if the plan does
- * not match `expect-plan`.
+ * which snapshots and old data are deleted. Throws Failure if no member can provide the snapshot, or if the
+ * plan does not match `expect-plan`.
  */
-const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) => {
-  const { members, snapshot, ...desired } = run.inputs.desired
+const decideBackup = async (run: Run, sites: readonly Site[]) => {
+  const { members, snapshot, ...desired } = run.desired
   const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
@@ -37,12 +37,7 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
     const snapshots = await snapshotsForPlan(run, sites)
     const [compared, oldData] = await Promise.all([
       withSourceCompared(run, sites, { ...hostsAndCluster, snapshots }),
-      desired.removeOldDataMs === undefined
-        ? undefined
-        : findOldData(
-            withDesired(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)),
-            sites,
-          ),
+      desired.removeOldDataMs === undefined ? undefined : findOldData(withRequestedDirectories(run), sites),
     ])
     const observed = { ...compared, ...(oldData && { oldData }) }
     return { observed, ...decideNextStep(run, observed) }
@@ -58,9 +53,9 @@ const withSourceCompared = async (
   sites: readonly Site[],
   observed: Observed,
 ): Promise<Observed> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const { cluster } = observed
-  const plan = makePlan(desired, observed, { now: run.startedAt })
+  const plan = makePlan(withLayouts(desired), observed, { now: run.startedAt })
   const [name] = plan.kind === 'ready' ? membersIn(plan.stages, 'snapshot') : []
   const reached = desired.members.flatMap((member) =>
     sites.filter((site) => site.member === member.name).map((site) => ({ member, site })),
@@ -86,10 +81,10 @@ const withSourceCompared = async (
 
 /** Prints the plan of `backup`, and changes nothing. Throws Failure wherever the backup would. */
 export const showBackupPlan = (initialRun: Run): Promise<void> =>
-  initialRun.inputs.desired.endpoints.length > 0
+  initialRun.desired.endpoints.length > 0
     ? backupFromRunner(initialRun)
     : withLocatedMembers(initialRun, async (run, sites) => {
-        const { observed } = await decideBackup(initialRun, run, sites)
+        const { observed } = await decideBackup(run, sites)
         failIfDiverged(run, observed.cluster)
       })
 
@@ -98,10 +93,10 @@ export const showBackupPlan = (initialRun: Run): Promise<void> =>
  * snapshot is downloaded straight to the machine that runs etcd-deploy. Throws Failure.
  */
 export const backup = (initialRun: Run): Promise<void> =>
-  initialRun.inputs.desired.endpoints.length > 0
+  initialRun.desired.endpoints.length > 0
     ? backupFromRunner(initialRun)
     : withLocatedMembers(initialRun, async (run, sites, cleanupSites) => {
-        const { observed, plan } = await decideBackup(initialRun, run, sites)
+        const { observed, plan } = await decideBackup(run, sites)
         const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
         await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts))
         failIfDiverged(run, observed.cluster)

@@ -50,7 +50,7 @@ import { failIfDiverged, withComparison } from './comparison.js'
  */
 export const backupFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
-    const { mode, snapshot } = run.inputs.desired
+    const { mode, snapshot } = run.desired
     const readSnapshot = await findSnapshotReader(run)
     const inspected = await run.group('Inspect the endpoints', () =>
       untilAborted(observeEndpoints(run, tools.etcdctl), run.signal),
@@ -91,15 +91,12 @@ const backUpMajority = async (
   })
   if (run.progress.snapshot) return compared
   const observed = { hosts: [], links: [], cluster: compared.cluster }
-  await showPlan(run, observed, planBackupFromEndpoints(compared, run.inputs.desired.snapshot.download))
+  await showPlan(run, observed, planBackupFromEndpoints(compared, run.desired.snapshot.download))
   return backUpMajority(run, tools, compared)
 }
 
 /** Queries the endpoints, tests the client's role, and checks the members' data as `health` does. */
-const observeEndpoints = async (
-  { inputs: { desired } }: Run,
-  etcdctl: RunEtcdctl,
-): Promise<BackupAtEndpoints> => {
+const observeEndpoints = async ({ desired }: Run, etcdctl: RunEtcdctl): Promise<BackupAtEndpoints> => {
   const endpoints = desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
   const probe = { endpoints, etcdctls: [etcdctl] }
   const answers = await probeHealth(probe)
@@ -270,7 +267,7 @@ const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that need
 
 /** Returns the path of the copy in `snapshot-download`. */
 const storeSnapshot = async (
-  { inputs: { desired }, ci, activity, signal }: Run,
+  { desired, ci, activity, signal }: Run,
   path: string,
   { name, sha256, size }: { readonly name: string; readonly sha256: string; readonly size: number },
 ): Promise<string> => {

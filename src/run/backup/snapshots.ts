@@ -26,7 +26,7 @@ export const storedSnapshotsOn = async (
  * in use. A host that cannot be read is only logged.
  */
 export const snapshotsForPlan = async (
-  { ci, inputs: { desired }, signal, startedAt }: Run,
+  { ci, desired, signal, startedAt }: Run,
   sessions: readonly HostSession[],
 ): Promise<SnapshotListing> => {
   const answers = await Promise.allSettled(
@@ -51,10 +51,7 @@ export const snapshotsForPlan = async (
 type SnapshotLists = readonly Promise<PromiseSettledResult<readonly StoredSnapshot[]>>[]
 
 /** Starts listing each host's snapshots, and does not wait for the results. */
-export const startSnapshotLists = (
-  { inputs: { desired } }: Run,
-  sessions: readonly HostSession[],
-): SnapshotLists =>
+export const startSnapshotLists = ({ desired }: Run, sessions: readonly HostSession[]): SnapshotLists =>
   sessions.map(
     async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0],
   )
@@ -67,7 +64,7 @@ const LIST_TIMEOUT_MS = 2000
  * host that fails or is late counts as not read. Never rejects.
  */
 export const findNewestSnapshot = async (
-  { inputs: { desired }, progress, startedAt, signal }: Run,
+  { desired, progress, startedAt, signal }: Run,
   lists: SnapshotLists,
 ): Promise<SnapshotSearch> => {
   const timeoutMs = signal.aborted ? 0 : LIST_TIMEOUT_MS
@@ -96,7 +93,7 @@ export const findNewestSnapshot = async (
 
 /** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
 export const collectSnapshots = async (
-  { ci, inputs: { desired }, progress, signal }: Run,
+  { ci, desired, progress, signal }: Run,
   pending: SnapshotLists,
 ): Promise<readonly StoredSnapshot[]> => {
   const answers = await Promise.all(pending)
@@ -117,7 +114,7 @@ export const collectSnapshots = async (
  * Failure if the cluster of the health verdict has none within that age.
  */
 export const checkSnapshotAge = async (run: Run, lists: SnapshotLists): Promise<void> => {
-  const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired
+  const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.desired
   if (maxAgeMs === undefined) return
   await run.group('Check the age of the snapshots', async () => {
     const now = run.startedAt.toISOString()

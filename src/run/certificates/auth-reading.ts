@@ -3,7 +3,7 @@
  * certificate cannot bypass it. A deploy checks this in its plan, but `health` has no plan.
  */
 import { hasClientsWithoutCn } from '../../cluster/auth/users.js'
-import type { Desired } from '../../cluster/desired.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { etcdctlCall } from '../../etcd/api/etcdctl.js'
 import { commonNameOf } from '../../etcd/common-name.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
@@ -29,7 +29,7 @@ import { issueClientCertificates } from './client-files.js'
 export type AuthReading = ClusterAuth | { readonly unread: string } | undefined
 
 const readAuth = async (
-  { certificates: { clients = [] } }: Desired,
+  { certificates: { clients = [] } }: RunSettings,
   runCalls: CallRunner,
   readAuthConfigs: () => Promise<readonly ClientAuthConfig[]>,
 ): Promise<AuthReading> => {
@@ -56,10 +56,7 @@ const readAuthConfig = async (site: Site): Promise<ClientAuthConfig> => {
  * Starts to read the authentication on the hosts, so that it overlaps the health check. Call the result once
  * the cluster is healthy: it retries if the first attempt came too early. Never rejects.
  */
-export const startReadingAuth = (
-  { inputs: { desired } }: Run,
-  sites: readonly Site[],
-): (() => Promise<AuthReading>) => {
+export const startReadingAuth = ({ desired }: Run, sites: readonly Site[]): (() => Promise<AuthReading>) => {
   const [queryHost] = memberSites(desired, sites.filter(canQuery))
   const read = async (): Promise<AuthReading> =>
     queryHost
@@ -71,7 +68,7 @@ export const startReadingAuth = (
 
 /** Reads the authentication at `endpoints`. Never rejects. */
 export const readAuthFromRunner = (
-  { inputs: { desired } }: Run,
+  { desired }: Run,
   { etcdctl, etcdctlAs, endpointCertificates }: RunnerTools,
 ): Promise<AuthReading> => {
   const target = { endpoint: desired.endpoints.join() }
@@ -95,11 +92,11 @@ export const issueCheckedCertificates = async (
   sites: readonly Site[],
   auth: AuthReading,
 ): Promise<void> => {
-  for (const warning of requireNoAuthBypass(run.inputs.desired, auth)) run.ci.warning(warning)
+  for (const warning of requireNoAuthBypass(run.desired, auth)) run.ci.warning(warning)
   await issueClientCertificates(run, sites)
 }
 
-const requireNoAuthBypass = (desired: Desired, auth: AuthReading): readonly string[] => {
+const requireNoAuthBypass = (desired: RunSettings, auth: AuthReading): readonly string[] => {
   if (auth === undefined) return []
   if ('unread' in auth) {
     return when(

@@ -14,12 +14,12 @@ import { issuePair } from './issue.js'
  * runner. During a CA rotation, the CA file has both CAs. Run it last, on a healthy cluster. Throws Failure.
  */
 export const issueClientCertificates = async (run: Run, sites: readonly Site[]): Promise<void> => {
-  const { clients = [], caPem } = run.inputs.desired.certificates
+  const { clients = [], caPem } = run.desired.certificates
   if (clients.length === 0) return
   await run.group('Issue client certificates', async () => {
     const [memberCas, warnings] = await Promise.all([
       readMemberCas(sites),
-      checkClientNames(run.inputs.desired, sites),
+      checkClientNames(run.desired, sites),
     ])
     const trusted = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
     for (const client of clients) await issueClientFiles(run, client, { memberCas, trusted })
@@ -39,7 +39,7 @@ const issueClientFiles = async (
   { name, folder: directory, usesPassword }: RequestedClient,
   { memberCas, trusted }: TrustedCas,
 ): Promise<void> => {
-  const { key } = run.inputs.desired.certificates
+  const { key } = run.desired.certificates
   const { certificatePem, privateKeyPem } = await issuePair(run, {
     holder: { client: name },
     request: {

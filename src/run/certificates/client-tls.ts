@@ -4,6 +4,7 @@ import { commonNameOf } from '../../etcd/common-name.js'
 import { readPublicFile } from '../../host/files.js'
 import type { Site } from '../../host/site.js'
 import type { CallOptions } from '../../observe/user-calls.js'
+import type { Inputs } from '../../inputs/read.js'
 import { issueClientCertificate } from '../../pki/issue.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import type { ForwardedTls } from '../../ssh/forward.js'
@@ -19,12 +20,12 @@ const CERTIFICATE_HOURS = 1
  * empty if unknown: during a CA rotation, members may still trust or use only the old CA.
  */
 export const clientTls = async (
-  { inputs, startedAt, maskSecret }: Pick<Run, 'inputs' | 'startedAt' | 'maskSecret'>,
+  { desired, inputs, startedAt, maskSecret }: Pick<Run, 'desired' | 'inputs' | 'startedAt' | 'maskSecret'>,
   memberCas: readonly string[],
   sites: readonly Site[],
   name?: string,
 ): Promise<ForwardedTls | undefined> => {
-  const { authority, secrets, desired } = inputs
+  const { authority, secrets } = inputs
   if (desired.members.some(({ clientUrl }) => isPlainUrl(clientUrl))) return undefined
   // Members with auto-tls have no certificate that `ca-cert` could verify.
   if (sites.some(({ discovery }) => discovery?.pems.autoTlsCertDir)) return undefined
@@ -73,8 +74,8 @@ export const readMemberCas = (sites: readonly Site[]): Promise<readonly string[]
     sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, tlsFilePaths(site.layout).ca)),
   )
 
-export const endpointTls = ({ desired, secrets }: Run['inputs']) => ({
-  ca: withTrustAnchors(desired.certificates.caPem),
+export const endpointTls = ({ request, secrets }: Inputs) => ({
+  ca: withTrustAnchors(request.certificates.caPem),
   cert: secrets.clientCert,
   key: secrets.clientKey,
 })

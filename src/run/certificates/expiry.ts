@@ -69,7 +69,7 @@ export const recordCertificateExpiry = (run: Run, pems: readonly MemberPems[]): 
   if (days === undefined) return
   run.progress.certificateDaysLeft = days
   if (run.progress.verdict?.rules.some(({ kind }) => kind === 'certificates')) return
-  const warning = expiryWarning(pems, run.inputs.desired.certificates, run.startedAt)
+  const warning = expiryWarning(pems, run.desired.certificates, run.startedAt)
   if (warning !== undefined) run.ci.warning(warning)
 }
 
@@ -81,7 +81,7 @@ export const expiryWarning = (...facts: Parameters<typeof expiryProblem>): strin
 /** Warns if `client-cert` expires soon, relative to its total validity. */
 export const warnOfClientCertificate = (run: Run): void => {
   const { clientCert } = run.inputs.secrets
-  if (!expiresSoon(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs)) return
+  if (!expiresSoon(clientCert, run.startedAt, run.desired.certificates.renewBeforeMs)) return
   run.ci.warning(
     `client-cert expires in ${daysLeft(clientCert, run.startedAt)} days: replace it and client-key.`,
   )

@@ -23,7 +23,8 @@ export const signWithCommand = async (
   issuer: Issuer,
   { holder, request }: PairRequest,
 ): Promise<CertificatePair> => {
-  const { desired, commands } = run.inputs
+  const { desired } = run
+  const { commands } = run.inputs
   const { certificates } = desired
   const key = await generateKey(request.key)
   run.maskSecret(key.privateKeyPem())
@@ -47,7 +48,8 @@ export const signWithCommand = async (
 
 /** Generates a key and a certificate, signed with `ca-key` or by `ca-sign-command`. Throws Failure. */
 export const issuePair = async (run: Run, { holder, request }: PairRequest): Promise<CertificatePair> => {
-  const { desired, authority, issuer } = run.inputs
+  const { desired } = run
+  const { authority, issuer } = run.inputs
   if (issuer) return signWithCommand(run, issuer, { holder, request })
   if (!authority) {
     throw new Failure({

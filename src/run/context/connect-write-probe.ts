@@ -30,14 +30,11 @@ export const connectWriteProbe = async (
   tls: ForwardedTls | undefined,
   atOldAddresses: readonly Member[],
 ): Promise<WriteProbe | string | undefined> => {
-  const members = [
-    ...memberSites({ members: atOldAddresses }, sites),
-    ...memberSites(run.inputs.desired, sites),
-  ]
+  const members = [...memberSites({ members: atOldAddresses }, sites), ...memberSites(run.desired, sites)]
   if (members.length === 0) return undefined
-  const first: WriteProbeStart = gatewayIsOff(run.inputs.desired)
+  const first: WriteProbeStart = gatewayIsOff(run.desired)
     ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
-    : await startGatewayProbe(members, tls, writeProbeInterval(run.inputs.desired))
+    : await startGatewayProbe(members, tls, writeProbeInterval(run.desired))
   if (first.kind !== 'unusable') return probeOrReason(first)
   run.ci.info(
     `The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,

@@ -176,7 +176,7 @@ export const runEngineOverSsh = async <T>(
   engine: Engine<T>,
   rules = DEFAULT_RULES,
 ): Promise<T> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const memberSites = cleanupSites.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const tls = await clientTls(run, memberCas, cleanupSites)
   // Connections to etcd's HTTP/JSON gateway, which stay open and so are faster than etcdctl.
@@ -232,7 +232,7 @@ export const runEngineOverSsh = async <T>(
 }
 
 export const rolloutPolicy = (
-  { inputs: { desired }, signal }: Run,
+  { desired, signal }: Run,
   observed: Observed,
   kind?: RolloutTask['kind'],
 ): RolloutPolicy => ({
@@ -276,11 +276,11 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
 
 /** Builds the basic context that every stage needs: its hosts, the log and the audit trail. */
 export const createStageContext = (
-  { ci, progress, environment, inputs, activity, signal, startedAt, group }: Run,
+  { ci, progress, environment, desired, activity, signal, startedAt, group }: Run,
   hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,
 ): StageContext => ({
   ...hosts,
-  desired: inputs.desired,
+  desired,
   activity,
   signal,
   startedAt,
@@ -307,7 +307,7 @@ export const createApplyContext = (
   plan: ReadyPlan,
   { observed, sites, cleanupSites, rolledBack, unchangedState }: StepContext,
 ): ApplyContext => {
-  const { progress, inputs } = run
+  const { progress, desired } = run
   // The observed address is outdated for a member that this step has restarted or set up again.
   const atRequestedAddress = new Set<string>()
   const withCurrentAddress = (member: Member): Member => {
@@ -315,9 +315,9 @@ export const createApplyContext = (
     return host && !atRequestedAddress.has(member.name) ? atCurrentAddress(member, host) : member
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
-  const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
-  const turnMarkersFor = sshTurnMarkers({ desired: inputs.desired, observed, sites: cleanupSites })
-  const hosts = stayingAndLeavingMembers(inputs.desired).flatMap((member) => {
+  const requestMs = requestTimeoutMs(desired, observed.hosts)
+  const turnMarkersFor = sshTurnMarkers({ desired, observed, sites: cleanupSites })
+  const hosts = stayingAndLeavingMembers(desired).flatMap((member) => {
     const site = sites.find((candidate) => candidate.member === member.name)
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
     const unit = (): PlannedUnit => plannedUnit(plan, member)
@@ -333,11 +333,11 @@ export const createApplyContext = (
   const stillAtOldAddresses = (members: readonly Member[]): readonly Member[] =>
     members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress)
   const earlyProbe = preparationProbe(async () => {
-    const { members } = inputs.desired
+    const { members } = desired
     const joining = membersIn(plan.stages, 'join')
     const serving = cleanupSites.filter(({ member }) => !joining.includes(member))
     const tls = await clientTls(run, memberCas, cleanupSites)
-    const task = rollingRestartTask({ desired: inputs.desired, observed, plan })
+    const task = rollingRestartTask({ desired, observed, plan })
     const atOldAddresses = stillAtOldAddresses(members)
     return startRolloutProbe(run, task, { sites: serving, tls, atOldAddresses, isEarly: true })
   })
@@ -349,10 +349,10 @@ export const createApplyContext = (
     unchangedState,
     fileProvider: createFileProvider(run),
     restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
-    encrypt: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
+    encrypt: (plain) => encryptStream(desired.snapshot.encryptTo, plain),
     // The last parameter selects the members whose health is `checked`, and those that are known to be
     // `down`.
-    runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
+    runEngine: (task, engine, rules, { checked: members, down } = { checked: desired.members }) => {
       const engineHosts = {
         observed,
         cleanupSites,
@@ -364,7 +364,7 @@ export const createApplyContext = (
         runningProbe: earlyProbe.handOver(),
         turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
       }
-      const narrowedRun = withDesired(run, { ...inputs.desired, members })
+      const narrowedRun = withDesired(run, { ...desired, members })
       return runEngineOverSsh(narrowedRun, engineHosts, task, engine, rules)
     },
     record: {

@@ -47,7 +47,7 @@ export const signCertificatesInAdvance = async (
 
 /** Makes each certificate and archive once, on first use. Only a temporary etcd's key pair is always new. */
 export const createFileProvider = (run: Run): FileProvider => {
-  const { desired } = run.inputs
+  const { desired } = run
   return {
     // In shared mode every member asks for the same certificate.
     certificateFor: memoize(
@@ -85,7 +85,7 @@ const memoize = <K extends readonly unknown[], T>(
 }
 
 const certificateFor = (run: Run, member: Member): Promise<CertificatePair> => {
-  const { members, certificates } = run.inputs.desired
+  const { members, certificates } = run.desired
   const request = memberCertificateRequest({ member, members, certificates })
   return issuePair(run, { holder: { member: member.name }, request })
 }

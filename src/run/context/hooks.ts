@@ -33,7 +33,7 @@ const runMemberHook = async (
   member: Member,
   variables: HookVariables,
 ): Promise<boolean> => {
-  const { beforeMember, afterMember } = run.inputs.desired.roll
+  const { beforeMember, afterMember } = run.desired.roll
   const command = when === 'before' ? beforeMember : afterMember
   if (command === '') return false
   await runHook(command, {
@@ -84,7 +84,7 @@ export const runRestoreHook = (
   member: Member,
   observed: Observed,
 ): Promise<boolean> => {
-  const { operation, release } = run.inputs.desired
+  const { operation, release } = run.desired
   const version =
     (operation === 'restore' && release.version) || installedVersion(observed, member.name) || ''
   return runMemberHook(run, when, member, { step: 'restore', version })

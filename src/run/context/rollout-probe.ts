@@ -54,7 +54,7 @@ export const startRolloutProbe = async (
   { clusterId, membersNearQuota = [] }: Pick<RolloutTask, 'clusterId' | 'membersNearQuota'>,
   { sites, tls, atOldAddresses, isEarly }: ProbeAccess,
 ): Promise<RolloutProbe | undefined> => {
-  if (!run.inputs.desired.roll.canary || clusterId === '') return undefined
+  if (!run.desired.roll.canary || clusterId === '') return undefined
   const probeOrReason =
     membersNearQuota.length === 0
       ? await connectWriteProbe(run, sites, tls, atOldAddresses)
@@ -95,7 +95,7 @@ export const startRolloutProbe = async (
 }
 
 /** A run may start the write probe several times. The report has the longest of all gaps. */
-const recordWriteGap = ({ ci, inputs, progress }: Run, gap: WriteGap): void => {
+const recordWriteGap = ({ ci, desired, progress }: Run, gap: WriteGap): void => {
   const before = progress.writeGap
   const { longestMs, during } = before && before.longestMs > gap.longestMs ? before : gap
   progress.writeGap = {
@@ -103,7 +103,7 @@ const recordWriteGap = ({ ci, inputs, progress }: Run, gap: WriteGap): void => {
     during,
     failed: gap.failed + (before?.failed ?? 0),
     unmeasuredMs: (gap.unmeasuredMs ?? 0) + (before?.unmeasuredMs ?? 0),
-    limitMs: inputs.desired.roll.maxWriteGapMs,
+    limitMs: desired.roll.maxWriteGapMs,
     turns: [...(before?.turns ?? []), ...(gap.turns ?? [])],
   }
   const phase = gap.during ? ` (${describePhase(gap.during)})` : ''

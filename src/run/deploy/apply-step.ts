@@ -28,6 +28,6 @@ export const applyStep = async (run: Run, step: StepToApply): Promise<void> => {
   await removeAbandonedFiles(context)
   await signCertificatesInAdvance(run, stages, context)
   await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () =>
-    applyStages(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
+    applyStages(run.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
   )
 }

@@ -13,7 +13,7 @@ import type { Run } from '../run.js'
  * The warnings about a release's stricter authentication then appear only where they apply.
  */
 export const withAuthenticationStatus = async (
-  { inputs: { desired } }: Run,
+  { desired }: Run,
   sites: readonly Site[],
   observed: Observed,
   draft: Plan,

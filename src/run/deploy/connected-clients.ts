@@ -12,13 +12,13 @@ import type { Run } from '../run.js'
 
 /** If the plan may lock clients out, returns a clause on what a list of connected clients cannot show. */
 export const clientLockoutCaveat = (
-  { inputs }: Run,
+  { desired }: Run,
   observed: Observed,
   plan: ReadyPlan,
 ): string | undefined => {
   if (stepsIn(plan).some(({ caStep }) => caStep !== undefined))
     return 'etcd does not report which CA they use'
-  if (pendingTlsSteps(inputs.desired, observed).includes('close'))
+  if (pendingTlsSteps(desired, observed).includes('close'))
     return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
   const enablesAuthentication = allStages(plan).some(
     (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),
@@ -35,7 +35,7 @@ export const logConnectedClients = async (
   sites: readonly Site[],
   caveat: string,
 ): Promise<void> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const { members } = desired
   const replies = await Promise.all(
     memberSites({ members: stayingAndLeavingMembers(desired) }, sites).map(({ member, site }) =>

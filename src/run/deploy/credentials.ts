@@ -7,12 +7,16 @@ import { issuePair } from '../certificates/issue.js'
 import type { Run } from '../run.js'
 
 /** Checks whether these stages test the login of a certificate user, which needs a signed certificate. */
-export const testsCertificateLogins = ({ inputs }: Pick<Run, 'inputs'>, stages: readonly Stage[]): boolean =>
-  membersIn(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword)
+export const testsCertificateLogins = (
+  { desired }: Pick<Run, 'desired'>,
+  stages: readonly Stage[],
+): boolean =>
+  membersIn(stages, 'logins').length > 0 && (desired.users ?? []).some((user) => !user.usesPassword)
 
 /** Issues a certificate that is only used to test a user's login; undefined if the run cannot sign. */
 const issueTestPair = async (run: Run, { name, usesPassword }: DeclaredUser): Promise<Credential['pair']> => {
-  const { authority, issuer, desired } = run.inputs
+  const { desired } = run
+  const { authority, issuer } = run.inputs
   if (issuer) {
     const request = {
       subject: clientSubject(name, usesPassword),
@@ -37,7 +41,8 @@ export const credentialsFor = async (
   stages: readonly Stage[],
   state: StateFacts,
 ): Promise<readonly Credential[]> => {
-  const { desired, secrets } = run.inputs
+  const { desired } = run
+  const { secrets } = run.inputs
   const needsPairs =
     membersIn(stages, 'logins').length > 0 &&
     desired.members.some(({ clientUrl }) => clientUrl.startsWith('https:'))

@@ -5,6 +5,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
+import { withLayouts } from '../../cluster/request.js'
 import type { Target } from '../../cluster/target.js'
 import { releaseWarning } from '../../etcd/releases/release-warning.js'
 import { blockedFailure, describeStateBeforeStep, unapprovedStepFailure } from '../../plan/blocked.js'
@@ -43,9 +44,9 @@ export interface Decision {
   readonly sparedMember?: string | undefined
 }
 
-export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanWithTarget =>
+export const planFrom = ({ desired, startedAt }: Run, observed: Observed): PlanWithTarget =>
   // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
-  planRun(inputs.desired, observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
+  planRun(withLayouts(desired), observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
 
 /**
  * Plans the next step and prints it. Prints the whole plan if it is the first, is blocked, or differs from
@@ -57,7 +58,7 @@ export const decideNextStep = (
   previous?: Decision,
   proposal = planFrom(run, observed),
 ): Decision => {
-  const runDesired = run.inputs.desired
+  const runDesired = run.desired
   const { plan, target } = proposal
   if (plan.kind === 'blocked') {
     publishPlan(run, observed, proposal)
@@ -120,15 +121,15 @@ export const publishPlan = (run: Run, observed: Observed, proposal: PlanWithTarg
   const { ci, inputs, progress, startedAt } = run
   const { target } = proposal
   // `origins` says where each input was set, such as a line of etcd-clusters.yml.
-  const { desired: runDesired, origins } = inputs
+  const runDesired = withLayouts(run.desired)
   const withNotices = withHostNotices(proposal.plan, runDesired, observed)
-  const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins })
+  const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins: inputs.origins })
   progress.plan = shownPlan(plan)
   progress.planContext = planContext(runDesired, observed, progress.restored?.snapshot.size)
   progress.recorded = recordFacts(runDesired, observed, startedAt) // For `etcd-deploy replay`.
   for (const line of proposal.logLines) ci.info(line)
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  const versionOrigin = origins?.['version']
+  const versionOrigin = inputs.origins?.['version']
   if (plan.kind === 'blocked' && versionOrigin && staleVersionAdvice(runDesired.release.version, running))
     ci.info(`version comes from ${versionOrigin}`)
   // If `version` is set, its validation has already printed this warning.

@@ -51,8 +51,8 @@ const planAndShow = async (observation: Observation): Promise<Decision> => {
   return decision
 }
 
-const recordRemaining = ({ inputs, progress }: Run, { remaining = [], openEnd }: ReadyPlan): void => {
-  if (inputs.desired.operation === 'deploy' && openEnd === undefined) progress.remaining = remaining
+const recordRemaining = ({ desired, progress }: Run, { remaining = [], openEnd }: ReadyPlan): void => {
+  if (desired.operation === 'deploy' && openEnd === undefined) progress.remaining = remaining
 }
 
 /**
@@ -66,7 +66,7 @@ export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promi
     const observation = await observe()
     const { plan, target } = await planAndShow(observation)
     if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(observation.observed)) return
-    const run = withDesired(begin(), { ...observation.run.inputs.desired, mode: 'do' })
+    const run = withDesired(begin(), { ...observation.run.desired, mode: 'do' })
     run.progress.before = planning.progress.before
     const sameObservation = (): Promise<Observation> => Promise.resolve({ ...observation, run })
     await withFailureExplained(run, observation.sites, () => deploy(run, (_, work) => work(sameObservation)))

@@ -4,6 +4,7 @@
  */
 import { version } from '../../../package.json'
 import type { Observed } from '../../cluster/observed.js'
+import { withLayouts } from '../../cluster/request.js'
 import { planRun } from '../../plan/make-plan.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { approvedDeletions } from '../../plan/steps/approval.js'
@@ -19,18 +20,18 @@ interface Planned {
 }
 
 export const digestOfRun = (
-  { inputs, inputDesired }: Run,
+  { inputs, desired }: Run,
   { hosts }: Observed,
   { plan, target }: Planned,
 ): string =>
-  planDigest(plan, target, { runDesired: inputs.desired, hosts }, digestOrigin(inputDesired, version))
+  planDigest(plan, target, { runDesired: withLayouts(desired), hosts }, digestOrigin(inputs.request, version))
 
 /**
  * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
  * other work. A run that only plans, or has no `expect-plan`, gets its whole plan.
  */
 export const approvedPlan = (run: Run, observed: Observed, planned: Planned): ReadyPlan | undefined => {
-  const { desired } = run.inputs
+  const desired = withLayouts(run.desired)
   if (desired.mode === 'plan' || desired.expectPlan === '') return planned.plan
   const allowedDeletions =
     approvedDeletions(desired.expectPlan, planned, desired, observed) ??
@@ -43,13 +44,11 @@ export const approvedPlan = (run: Run, observed: Observed, planned: Planned): Re
  * The approved plan may come from a job that lacked the secret `user-passwords`. Such a job cannot compare
  * passwords, so it plans to set them all. This makes that plan again, and checks the digest against it.
  */
-const deletionsApprovedWithoutPasswords = (
-  { inputs: { desired }, startedAt }: Run,
-  observed: Observed,
-): Deletions | undefined => {
+const deletionsApprovedWithoutPasswords = (run: Run, observed: Observed): Deletions | undefined => {
   const withoutPasswords = observedWithoutPasswordChecks(observed)
   if (withoutPasswords === undefined) return undefined
-  const { plan, target } = planRun(desired, withoutPasswords, { now: startedAt })
+  const desired = withLayouts(run.desired)
+  const { plan, target } = planRun(desired, withoutPasswords, { now: run.startedAt })
   return plan.kind === 'ready'
     ? approvedDeletions(desired.expectPlan, { plan, target }, desired, withoutPasswords)
     : undefined

@@ -24,13 +24,13 @@ import { checkSettingsInEffect, requireSettingsInEffect } from './verify-setting
  * data, so that the health check need not compare again. Otherwise returns undefined.
  */
 const comparisonAfterRestarts = (
-  { progress, inputs }: Run,
+  { progress, desired }: Run,
   { stages }: ReadyPlan,
 ): DataCompared | undefined => {
   const lastAction = progress.phases?.at(-1)
   const hasRestarts = membersIn(stages, 'roll', 'restart', 'reboot').length > 0
   return hasRestarts && lastAction?.phase === 'compare data' && lastAction.ok
-    ? { matching: inputs.desired.members.map(({ name }) => name) }
+    ? { matching: desired.members.map(({ name }) => name) }
     : undefined
 }
 
@@ -50,7 +50,7 @@ export interface FinishedPlan {
  */
 export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
-    run.inputs.desired.members.some(({ name }) => name === member)
+    run.desired.members.some(({ name }) => name === member)
   const sites = all.filter(isMember)
   // These reads are slow, so they start while the health check still compares the members' data.
   let peerLinks: ReturnType<typeof readPeerLinks> | undefined
@@ -78,7 +78,7 @@ export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPl
         return findRaftMismatches(verdict, sites)
       },
     })
-    const measureLatency = latencyMeterOverSsh(run.inputs.desired, sites)
+    const measureLatency = latencyMeterOverSsh(run.desired, sites)
     await requireHealthy(run, { ...collector, measureLatency })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, peerLinks)
@@ -93,7 +93,7 @@ export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPl
           .filter(isMember)
           .map((host) => observedPems(host, sites.find(({ member }) => member === host.member)?.discovery)),
     )
-    await probeCommits(run, sites, requestTimeoutMs(run.inputs.desired, observed.hosts))
+    await probeCommits(run, sites, requestTimeoutMs(run.desired, observed.hosts))
   }
   return { verify, finish }
 }

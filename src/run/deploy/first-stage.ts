@@ -17,10 +17,10 @@ export interface ObservedPlan {
 }
 
 /** Earlier steps of a run move the leadership, so later steps keep the choice that was shown. */
-export const withSparedMember = ({ inputs }: Run, observed: Observed, previous?: Decision): Observed => {
+export const withSparedMember = ({ desired }: Run, observed: Observed, previous?: Decision): Observed => {
   const sparedMember =
     previous?.sparedMember ?? observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
-  return inputs.desired.stopAfter === undefined || sparedMember === undefined
+  return desired.stopAfter === undefined || sparedMember === undefined
     ? observed
     : { ...observed, sparedMember }
 }
@@ -30,7 +30,7 @@ export const withSparedMember = ({ inputs }: Run, observed: Observed, previous?:
  * records the digests of all choices, because each of them would be accepted.
  */
 export const withApprovedMembers = (run: Run, proposal: ObservedPlan): ObservedPlan => {
-  const { stopAfter, mode, expectPlan, members } = run.inputs.desired
+  const { stopAfter, mode, expectPlan, members } = run.desired
   if (stopAfter === undefined || (mode === 'do' && expectPlan === '')) return proposal
   const others = members.map(({ name }) => {
     const observed = { ...proposal.observed, sparedMember: name }

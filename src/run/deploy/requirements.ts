@@ -27,7 +27,7 @@ import { testsCertificateLogins } from './credentials.js'
 export const requireDeployToPass = async (run: Run, observed: Observed, plan: ReadyPlan): Promise<void> => {
   requireCaInputs(run, observed, allStages(plan))
   const { missingKeyWarning } = run.inputs
-  if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, allStages(plan)))
+  if (missingKeyWarning && needsSigner(run, observed.hosts, allStages(plan)))
     run.ci.warning(missingKeyWarning)
   requireNoAlarms(observed, plan)
   if (membersIn(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
@@ -92,25 +92,29 @@ export const prefetchReleases = async (
  * clusters need `ca-cert` only if they have a CA, and a signer only if `stages` issue a certificate.
  */
 export const requireCaInputs = (
-  { inputs, progress }: Run,
+  { desired, inputs, progress }: Run,
   { hosts }: Observed,
   stages: readonly Stage[] = [],
 ): void => {
   const problems = [
     runsWithoutCa(hosts) ? undefined : inputs.missingCa,
-    needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+    needsSigner({ desired }, hosts, stages) ? inputs.missingKey : undefined,
   ].filter((problem) => problem !== undefined)
   if (problems.length === 0) return
   if (!progress.changed) progress.hasInvalidInput = true
   throw new Failure(invalidInputFacts(problems.length, problems, NOTHING_CHANGED.state))
 }
 
-const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
-  const hasAdoptedMember = hosts.some((host) => staysInForeignLayout(inputs.desired, host))
+const needsSigner = (
+  { desired }: Pick<Run, 'desired'>,
+  hosts: Observed['hosts'],
+  stages: readonly Stage[],
+): boolean => {
+  const hasAdoptedMember = hosts.some((host) => staysInForeignLayout(desired, host))
   return (
     !hasAdoptedMember ||
     membersWithNewCertificate(stages).length > 0 ||
-    testsCertificateLogins({ inputs }, stages)
+    testsCertificateLogins({ desired }, stages)
   )
 }
 

@@ -1,5 +1,6 @@
 /** Observes a cluster again if it may only look broken because of an earlier run's unconfirmed change. */
 import type { Observed } from '../../cluster/observed.js'
+import { withLayouts } from '../../cluster/request.js'
 import { planRun } from '../../plan/make-plan.js'
 import { pause } from '../../time/abort.js'
 import type { Observation } from '../observation.js'
@@ -12,7 +13,7 @@ export const observeUntilUnblocked = async (observe: () => Promise<Observation>)
   const { ci, signal, startedAt: now } = first.run
   return retryWhileBlocked(
     first,
-    ({ run, observed }) => planRun(run.inputs.desired, observed, { now }).plan.kind === 'blocked',
+    ({ run, observed }) => planRun(withLayouts(run.desired), observed, { now }).plan.kind === 'blocked',
     async () => {
       ci.info(
         'the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again',

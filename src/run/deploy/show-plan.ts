@@ -1,4 +1,5 @@
 import type { Observed } from '../../cluster/observed.js'
+import { withLayouts } from '../../cluster/request.js'
 import { blockedFailure } from '../../plan/blocked.js'
 import type { Plan, ReadyPlan } from '../../plan/plan.js'
 import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
@@ -13,7 +14,7 @@ import { approvedPlan } from './expected-plan.js'
  */
 export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<ReadyPlan> =>
   run.group('Plan', () => {
-    const { desired } = run.inputs
+    const desired = withLayouts(run.desired)
     const target = { ...desired, laterTargets: [], isFinal: true }
     const digest = publishPlan(run, observed, { plan, target, logLines: [] })
     run.progress.recorded = undefined

@@ -28,7 +28,7 @@ import { requireRequestedTls } from './verify-tls.js'
  */
 export const planStep = async (observation: Observation, previous?: Decision): Promise<ObservedPlan> => {
   const { run, sites } = observation
-  const { operation, mode } = run.inputs.desired
+  const { operation, mode } = run.desired
   requireCaInputs(run, observation.observed)
   const seen = withSparedMember(run, observation.observed, previous)
   const draft = planFrom(run, seen)
@@ -68,7 +68,7 @@ export const hasAbandonedFiles = ({ hosts }: Observed): boolean =>
   hosts.some(({ hasLeftoverFiles, hasNewData }) => hasLeftoverFiles || hasNewData)
 
 interface AppliedStep {
-  /** The run with the step's target as its inputs. */
+  /** The run with the step's target as its desired state. */
   readonly run: Run
   readonly sites: readonly Site[]
   /** The hosts before the step. */

@@ -1,8 +1,9 @@
 // A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
 // gathers the evidence for continuing it: whether the updated members have crashed, and their health.
-import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { RunSettings } from '../../cluster/request.js'
 import type { MemberEvidence, MemberHistory } from '../../cluster/roll/history.js'
 import { compareMinors, isDowngrade } from '../../cluster/version.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
@@ -97,7 +98,7 @@ export const showUpgradeEvidence = async (
       : []
   const histories = observed.histories ?? historiesOfUpdatedMembers(observed, pending)
   if (histories.length === 0) return
-  const { desired } = run.inputs
+  const { desired } = run
   const members = currentMembers(desired, observed)
   const singleCheck = withDesired(run, {
     ...desired,
@@ -124,7 +125,7 @@ export const showUpgradeEvidence = async (
 }
 
 /** Returns the members as they are now, even if the inputs request other members, addresses or ports. */
-const currentMembers = (desired: Desired, { hosts, cluster }: Observed): readonly Member[] =>
+const currentMembers = (desired: RunSettings, { hosts, cluster }: Observed): readonly Member[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name)
     const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true

@@ -1,10 +1,10 @@
 /** Inspects the members after a change, to check that their settings are in effect. */
-import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { overridePaths } from '../../cluster/paths.js'
 import { metricValue } from '../../etcd/api/metrics.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { type SettingsCheck, compareWithSettings } from '../../etcd/settings/in-force.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { Failure, kindsOf } from '../../failure.js'
@@ -36,7 +36,7 @@ interface Step {
  * including any new config file. Undefined if it is not adopted, or may have read a different config file.
  */
 export const adoptedFilesAfterStep = (
-  { operation, roll }: Desired,
+  { operation, roll }: RunSettings,
   { plan, observed }: Omit<Step, 'sites'>,
   name: string,
 ): HostObserved['adopted'] => {
@@ -56,7 +56,7 @@ export const adoptedFilesAfterStep = (
  * errors, what could not be checked and, except in a deploy, warnings. Never rejects.
  */
 export const checkSettingsInEffect = (
-  { inputs: { desired } }: Run,
+  { desired }: Run,
   step: Step,
   endpoints: readonly EndpointHealth[],
 ): Promise<readonly MemberSettingsCheck[]> =>

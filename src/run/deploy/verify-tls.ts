@@ -1,9 +1,9 @@
 /** Checks at the end of a deploy that the members serve TLS as the input `tls` requests. */
 import { isLoopbackAddress, locallyReachableAddress } from '../../cluster/addresses.js'
-import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { isEveryAddress, socketsIn, socketsOf } from '../../etcd/settings/in-force.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { Failure } from '../../failure.js'
@@ -25,7 +25,7 @@ interface TlsCheck {
 }
 
 /** Returns the sockets of a member's client and peer ports, except one on loopback that is to stay plain. */
-const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserved): readonly Socket[] => {
+const socketsThatNeedTls = ({ etcd }: RunSettings, member: Member, host: HostObserved): readonly Socket[] => {
   const settings = knownSettings(host) ?? []
   const forClients = socketsOf(settings, 'listen-client-urls')
   const isLocal = ({ address }: Socket): boolean => isLoopbackAddress(address)
@@ -73,7 +73,7 @@ const checkTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsChe
  * Adds to the verdict what could not be checked. Does nothing if `tls` is not set.
  */
 export const requireRequestedTls = async (
-  { ci, progress, inputs: { desired } }: Run,
+  { ci, progress, desired }: Run,
   sites: readonly Site[],
   observed: Observed,
 ): Promise<void> => {

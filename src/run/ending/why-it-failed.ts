@@ -172,7 +172,7 @@ const describeRefusedStart = (sites: readonly Site[]): string =>
   `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${effectiveWalDir(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
 const adviceForDown = (
-  { inputs, progress: { verdict } }: Run,
+  { desired, progress: { verdict } }: Run,
   down: readonly DownMember[],
 ): NextStep | undefined => {
   if (down.some(({ kind }) => kind === 'refused')) {
@@ -185,7 +185,7 @@ const adviceForDown = (
   // Without a quorum the advice depends on the data of all members, and the failure has it already.
   if (!allStopped || verdict === undefined || !hasQuorum(verdict)) return undefined
   const isListed = ({ member }: DownMember): boolean => {
-    const peerUrl = inputs.desired.members.find(({ name }) => name === member)?.peerUrl ?? ''
+    const peerUrl = desired.members.find(({ name }) => name === member)?.peerUrl ?? ''
     return verdict.members.some((row) => !row.isLearner && (row.name === member || hasPeerUrl(row, peerUrl)))
   }
   // Started by hand, the etcd of a host that has not joined would only exit.

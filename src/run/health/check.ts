@@ -4,6 +4,7 @@
  * their result, the verdict. `requireHealthy` is the entry point.
  */
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
+import { withLayouts } from '../../cluster/request.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { releaseWarning } from '../../etcd/releases/release-warning.js'
 import { isBlockedByAuthentication, healthAdvice, alarmWarnings } from '../../health/advice.js'
@@ -64,7 +65,7 @@ export interface HealthResult {
 
 /** Waits up to `health-timeout` for the probe to pass, and then evaluates all rules and all attempts. */
 export const assessHealth = async (run: Run, collector: HealthCollector): Promise<HealthResult> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const { timeoutMs } = desired.health
   const context = ruleContext(run, collector.from)
   const attempts = [...(run.progress.failedConnections ?? [])]
@@ -118,7 +119,9 @@ export const assessHealth = async (run: Run, collector: HealthCollector): Promis
     // The flags of a cluster that is checked through `endpoints` are unknown.
     return {
       ...memberReadings,
-      quota: memberReadings?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
+      quota:
+        memberReadings?.quota ??
+        (desired.members.length > 0 ? databaseQuota(withLayouts(desired), name) : undefined),
     }
   })
   const readings = { ...context, ...lastProbe.probed, ...details, members, readLatencies }
@@ -197,7 +200,7 @@ const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): 
   (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
 
 const ruleContext = (
-  { inputs: { desired, clusterName, secrets }, startedAt }: Run,
+  { desired, inputs: { clusterName, secrets }, startedAt }: Run,
   from: SignalSource,
 ): RuleContext => {
   const { health, members, operation, certificates } = desired
@@ -225,7 +228,7 @@ export const requireHealthy = (run: Run, collector: HealthCollector): Promise<vo
       const { verdict: assessed, isStopped } = await assessHealth(run, collector)
       const notes = [
         ...(assessed.notes ?? []),
-        ...versionAdvisories(assessed, run.inputs.desired.operation),
+        ...versionAdvisories(assessed, run.desired.operation),
         ...rootLoginHints(assessed, collector.from),
       ]
       const verdict = { ...assessed, ...(notes.length > 0 && { notes }) }

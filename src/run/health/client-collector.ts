@@ -12,10 +12,7 @@ import type { HealthCollector } from './check.js'
 const POLL_INTERVAL_MS = 250
 
 /** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
-export const probeFromHosts = (
-  { inputs: { desired }, progress }: Run,
-  sites: readonly Site[],
-): HealthProbe => {
+export const probeFromHosts = ({ desired, progress }: Run, sites: readonly Site[]): HealthProbe => {
   const hostsWithEtcdctl = sites.filter(canQuery)
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
@@ -52,7 +49,7 @@ export const clientCollector = (
   let attempts = 0
   let answers: ClusterAnswers | undefined
   return {
-    from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
+    from: run.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
     everyMs: POLL_INTERVAL_MS,
     probe: async () => {
       answers = await probeHealth(healthProbe, attempts++)

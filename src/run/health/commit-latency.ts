@@ -17,7 +17,7 @@ import type { Run } from '../run.js'
  * request timeout.
  */
 export const probeCommits = async (run: Run, sites: readonly Site[], requestMs: number): Promise<void> => {
-  const { desired } = run.inputs
+  const { desired } = run
   if (desired.health.commitProbe === 0) return
   const tls = await clientTls(run, await readMemberCas(sites), sites)
   const targets = memberSites(desired, sites).map(({ member, site }): ProbeTarget => {
@@ -36,7 +36,7 @@ export const probeCommits = async (run: Run, sites: readonly Site[], requestMs: 
 
 /** Measures real writes from the runner through each of `endpoints`, if `commit-probe` is set. */
 export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Promise<void> => {
-  const { desired } = run.inputs
+  const { desired } = run
   if (desired.health.commitProbe === 0) return
   const tls = endpointTls(run.inputs)
   const nameOf = (endpoint: string): string =>
@@ -57,7 +57,7 @@ type ProbeTarget = Omit<CommitProbe, 'count'>
 
 const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void> =>
   run.group('Commit latency of every endpoint', async () => {
-    const count = run.inputs.desired.health.commitProbe
+    const count = run.desired.health.commitProbe
     const latencies = []
     // Members are measured in turn, because parallel probes would slow each other down.
     for (const target of targets) {

@@ -1,4 +1,5 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
+import { withLayouts } from '../../cluster/request.js'
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/status/diagnosis.js'
 import { Failure, advisedRun, listOfProblems } from '../../failure.js'
@@ -27,7 +28,7 @@ const QUICK_SCAN_MS = 3000
  * cluster, because the database of any of them may be read. Throws Failure.
  */
 export const guardDiagnosis = async (
-  { inputs: { desired } }: Run,
+  { desired }: Run,
   sites: readonly Site[],
 ): Promise<readonly string[]> => {
   const { expectClusterId } = desired.health
@@ -41,7 +42,7 @@ export const guardDiagnosis = async (
   )
   const known = members.flat()
   for (const { name, clusterId } of known) {
-    const refusal = refusalByGuards(desired, { cluster: { clusterId }, hosts: [] })
+    const refusal = refusalByGuards(withLayouts(desired), { cluster: { clusterId }, hosts: [] })
     if (refusal) throw blockedFailure(refusal).withFacts({ where: name })
   }
   return known.length > 0
@@ -51,7 +52,7 @@ export const guardDiagnosis = async (
 
 /** Runs the health check once. Its queries keep the timeouts that they have in `health`. */
 const checkOnce = (run: Run, sites: readonly Site[]): Promise<HealthResult> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const withoutWaiting = withDesired(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } })
   return assessHealth(withoutWaiting, hostCollector(run, sites, WINDOW_MS))
 }
@@ -62,7 +63,7 @@ const examineMembers = async (
   sites: readonly Site[],
   readings: HealthReadings,
 ): Promise<readonly MemberExamined[]> => {
-  const examined = run.inputs.desired.members.map((member, index) =>
+  const examined = run.desired.members.map((member, index) =>
     sites.some((site) => site.member === member.name)
       ? examineMember(member, readings.answers!.endpoints[index]!.status, readings.members?.[index])
       : unknownMember(member, 'this run could not log in to its host'),

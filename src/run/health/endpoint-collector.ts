@@ -18,7 +18,7 @@ export const endpointCollector = (
   run: Run,
   { etcdctl, clients, endpointCertificates }: RunnerTools,
 ): HealthCollector => {
-  const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({
+  const endpoints = run.desired.endpoints.map((endpoint) => ({
     endpoint,
     name: '',
     client: clients.get(endpoint),

@@ -14,11 +14,7 @@ import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
 
-export const unhealthyFailure = (
-  { inputs: { desired } }: Run,
-  verdict: HealthVerdict,
-  elapsedMs: number,
-): Failure => {
+export const unhealthyFailure = ({ desired }: Run, verdict: HealthVerdict, elapsedMs: number): Failure => {
   const { endpoints, problems, divergence } = verdict
   const serving = endpoints.filter(({ healthy }) => healthy).length
   const healthyCount = `${serving} of ${endpoints.length} endpoints ${serving === endpoints.length ? 'serve reads' : 'are healthy'}`
@@ -81,7 +77,7 @@ const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
   })
 
 /** Throws Failure if `fail-on` selects a warning that maintenance does not explain. */
-export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
+export const enforceFailOn = ({ desired, progress }: Run): void => {
   const { failsOnWarning, failsOnKinds = [] } = desired.health
   const findings = (progress.verdict?.findings ?? []).filter(
     (one) => !isDueToMaintenance(one) && (failsOnWarning || failsOnKinds.includes(one.kind)),

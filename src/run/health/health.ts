@@ -32,7 +32,7 @@ export const healthFromRunner = (run: Run): Promise<void> =>
     const { etcdctl, endpointCertificates } = tools
     await requireHealthy(run, endpointCollector(run, tools)).finally(async () => {
       const members = (await endpointCertificates).map((pems, index) => ({
-        of: run.inputs.desired.endpoints[index]!,
+        of: run.desired.endpoints[index]!,
         certificateDaysLeft: certificateDaysLeft([pems], run.startedAt),
       }))
       run.progress.statusDetails = { from: 'endpoints', members }
@@ -52,7 +52,7 @@ export const health = (run: Run): Promise<void> =>
   })
 
 const checkHealth = async (run: Run): Promise<void> => {
-  if (run.inputs.desired.endpoints.length > 0) await healthFromRunner(run)
+  if (run.desired.endpoints.length > 0) await healthFromRunner(run)
   else
     // The first callback checks with root. The second runs instead if the login cannot become root anywhere.
     await withLocatedMembers(
@@ -66,7 +66,7 @@ const checkHealth = async (run: Run): Promise<void> => {
 
 /** Runs the operation `status`: `health` with a single observation, regardless of `health-timeout`. */
 export const healthWithoutWaiting = (run: Run): Promise<void> => {
-  const { desired } = run.inputs
+  const { desired } = run
   return health(withDesired(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
 }
 

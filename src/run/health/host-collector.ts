@@ -29,14 +29,14 @@ export interface HostCollector extends HealthCollector {
 export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
   const firstInspection = inspectRunningMembers(run, sites)
   let inspection = firstInspection
-  let finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
-  const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites)
+  let finishClientPorts = startClientPortChecks(run.desired.members, sites)
+  const finishPeerPorts = startPeerPortChecks(run.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
     readDetails: async ({ verdict, passedFirstProbe }) => {
       if (!passedFirstProbe) {
         inspection = inspectRunningMembers(run, sites)
-        finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
+        finishClientPorts = startClientPortChecks(run.desired.members, sites)
       }
       const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
       const [{ members, lockHolder: currentHolder }, peerPorts, raft, unfinishedRestore] = await Promise.all([
@@ -58,7 +58,7 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
     ...withMetrics(run, collector, { sources: metricsFromHosts(run, sites), sites, windowMs }),
     // Reads are timed after the probe, and the inspection of the hosts would compete with them.
     probe: () => collector.probe().finally(() => waitAtMost(inspection, INSPECTION_WAIT_MS)),
-    measureLatency: latencyMeterOverSsh(run.inputs.desired, sites),
+    measureLatency: latencyMeterOverSsh(run.desired, sites),
     latestInspection: () => inspection,
   }
 }

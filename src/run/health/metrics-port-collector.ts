@@ -23,7 +23,7 @@ export const metricsPortCollector = (
   hosts: readonly HostRoute[],
   metricsUrl: string,
 ): HealthCollector & { close(): void } => {
-  const { members } = run.inputs.desired
+  const { members } = run.desired
   const routes = hosts.map((host) => ({ ...host, metricsUrl }))
   const clients = routes.map(keepAliveClient)
   const sources = clients.map(({ get }) => metricsFromProbe(get))
@@ -46,7 +46,7 @@ export const metricsPortCollector = (
     isRejected: () =>
       hosts.some((host) => host.isRejected()) ||
       metricsAnswers?.some(({ report }) => !report.ok && report.reason === NO_FORWARDING) === true,
-    measureLatency: latencyMeterOverSsh(run.inputs.desired, routes),
+    measureLatency: latencyMeterOverSsh(run.desired, routes),
     readDetails: () =>
       Promise.resolve({ members: members.map(() => withoutHostReadings('this needs root')) }),
   }

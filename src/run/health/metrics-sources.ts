@@ -39,10 +39,7 @@ const startReading = (read: ReadMetrics): MetricsSource => {
 export const UNREACHED_SOURCE = startReading(() => Promise.resolve(noMetrics(NO_SESSION)))
 
 /** Starts to read the metrics of every member as root. */
-export const metricsFromHosts = (
-  { inputs: { desired } }: Run,
-  sites: readonly Site[],
-): readonly MetricsSource[] =>
+export const metricsFromHosts = ({ desired }: Run, sites: readonly Site[]): readonly MetricsSource[] =>
   desired.members.map((member) => {
     const site = sites.find((one) => one.member === member.name)
     if (site === undefined) return UNREACHED_SOURCE
@@ -77,7 +74,7 @@ export const metricsFromProbe = (send: MetricsGetter): MetricsSource & { readonl
  * both readings to one member.
  */
 export const metricsFromEndpoints = ({ inputs }: Run): readonly MetricsSource[] =>
-  inputs.desired.endpoints.map((endpoint) => {
+  inputs.request.endpoints.map((endpoint) => {
     const agent = endpointAgent(endpoint, endpointTls(inputs))
     const read: ReadMetrics = async () => {
       try {

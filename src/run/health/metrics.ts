@@ -159,7 +159,7 @@ const collectMetrics = async (
     areAllLinked,
     {
       // An unhealthy cluster has been waited for already.
-      timeoutMs: verdict.healthy ? Math.min(run.inputs.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
+      timeoutMs: verdict.healthy ? Math.min(run.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
       everyMs: LINK_POLL_MS,
       signal: run.signal,
     },
@@ -233,7 +233,7 @@ const peersInReadings = (
   { endpoints, members, healthy }: HealthVerdict,
   readings: Downloads,
 ): readonly PeerReport[] => {
-  const isByUrl = run.inputs.desired.endpoints.length > 0
+  const isByUrl = run.desired.endpoints.length > 0
   const reports = endpoints.map(({ name, endpoint, memberId }, index) => {
     const reading = readings[index]!
     const text = reading.ok ? reading.value.text : ''

@@ -44,7 +44,7 @@ export const requirePeerLinks = async (
   sites: readonly Site[],
   first: Promise<readonly PeerReport[]> | undefined,
 ): Promise<void> => {
-  const { timeoutMs } = run.inputs.desired.health
+  const { timeoutMs } = run.desired.health
   const endpoints = run.progress.verdict?.endpoints ?? []
   if (endpoints.length < 2) return
   const siteOf = (name: string) => sites.find(({ member }) => member === name)

@@ -1,6 +1,6 @@
 /** Measures the latency of reads on each member, for a health check. */
-import type { Desired } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
+import type { RunSettings } from '../../cluster/request.js'
 import { hasServedRead, type ReadLatency } from '../../health/latency.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
@@ -44,7 +44,7 @@ const meterOnRoutes =
 
 /** Returns a meter that uses each member's metrics port. It connects now, which saves a round trip later. */
 export const latencyMeterOverSsh = (
-  { members }: Desired,
+  { members }: RunSettings,
   sites: readonly Pick<Site, 'member' | 'openTcp' | 'metricsUrl'>[],
 ): LatencyMeter =>
   meterOnRoutes(
@@ -58,7 +58,7 @@ export const latencyMeterOverSsh = (
 
 export const latencyMeterAtEndpoints = ({ inputs }: Run): LatencyMeter =>
   meterOnRoutes(
-    inputs.desired.endpoints.map((url) => ({
+    inputs.request.endpoints.map((url) => ({
       url,
       isClientPort: true,
       connect: () => connectToEndpoint(url, endpointTls(inputs)),

@@ -36,7 +36,7 @@ export interface InitialConnection {
 /** Returns a `hostCollector` that logs in again after each probe, to the hosts without a connection. */
 export const reconnectingCollector = (run: Run, first: InitialConnection): ReconnectingCollector => {
   const { initialRun, logins } = first
-  const { members } = initialRun.inputs.desired
+  const { members } = initialRun.desired
   // The sessions to hosts that were unreachable when the check began.
   const lateSessions: HostSession[] = []
   const pending = new Map<Member, Promise<unknown>>()
@@ -79,7 +79,7 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
     const sessions = members.flatMap((member) => sessionOf(member) ?? []).filter((one) => !one.whyNotRoot)
     // The check goes on with the hosts that it has if the new ones cannot be used.
     const found = await findMembers(initialRun, sessions).catch(() => undefined)
-    const names = run.inputs.desired.members.map(({ name }) => name)
+    const names = run.desired.members.map(({ name }) => name)
     if (found?.sites.every(({ member }) => names.includes(member)))
       collector = hostCollector(run, (sites = found.sites))
   }
@@ -90,7 +90,7 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
     probe: async () => {
       if (lateSessions.length > includedLateCount) await includeLateHosts()
       const probed = await collector.probe()
-      const answers = run.inputs.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : []
+      const answers = run.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : []
       const wasLoginPending = pending.size > 0
       const connectAll = () =>
         Promise.all(answers.map(async (answer, index) => connectUnlessPending(answer, index)))

@@ -1,3 +1,4 @@
+import { withLayouts } from '../../cluster/request.js'
 import { type FailureFacts, kindsOf, advisedRun } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { observe } from '../../observe/observe.js'
@@ -8,20 +9,20 @@ import type { Run } from '../run.js'
 
 /** Observes the members' data, and returns the ways to regain the quorum as facts for a failure. */
 export const lostQuorumAdvice = async (
-  { inputs: { desired }, startedAt, progress: { hostsDenyingLogin = [] } }: Run,
+  { desired, startedAt, progress: { hostsDenyingLogin = [] } }: Run,
   sites: readonly Site[],
   { each = [], kinds = [] }: FailureFacts,
 ): Promise<Partial<FailureFacts>> => {
   const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
   const observed = await observe({ ...desired, members }, sites)
-  const started = startedByDeploy(desired, observed, startedAt)
+  const started = startedByDeploy(withLayouts(desired), observed, startedAt)
   if (started.length > 0) {
     return {
       next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
       nextRun: advisedRun('deploy'),
     }
   }
-  const options = recoveryOptions(desired, observed)
+  const options = recoveryOptions(withLayouts(desired), observed)
   if (options.length === 0) return {}
   // The options would treat these members as lost, and a rebuild without them risks a split brain.
   const unread = hostsDenyingLogin.filter((name) => !members.some((member) => member.name === name))

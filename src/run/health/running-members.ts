@@ -5,6 +5,7 @@ import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
 import type { DiscoveredMember, MemberPems } from '../../cluster/paths.js'
+import { withLayouts, type ResolvedSettings } from '../../cluster/request.js'
 import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { timeoutsInSettings } from '../../etcd/api/vital-signs.js'
@@ -53,7 +54,7 @@ export interface HostInspection {
 const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync']
 
 const runningWarnings = (
-  desired: Desired,
+  desired: ResolvedSettings,
   host: InspectedHost,
   discovery: DiscoveredMember | undefined,
 ): Readonly<Record<'warnings' | 'advice', readonly string[]>> => {
@@ -62,7 +63,7 @@ const runningWarnings = (
   const settings = knownSettings(host, config)
   const { mismatches } = compareWithSettings({ settings, sockets: host.sockets, quotaBytes: undefined })
   const service = host.readings.service.ok ? host.readings.service.value : undefined
-  const risks = riskySettings(desired, { ...host, config }, !isOurs)
+  const risks = riskySettings(withLayouts(desired), { ...host, config }, !isOurs)
   const openUrls = listenersBesideMutualTls(settings ?? [])
   const advice = [
     ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
@@ -116,14 +117,14 @@ const filesOfOtherRuns = (desired: Desired, site: Site): RunFiles => ({
 
 /** Inspects every member's host. Never rejects. */
 export const inspectRunningMembers = async (
-  { inputs: { desired }, startedAt, locks }: Run,
+  { desired, startedAt, locks }: Run,
   sites: readonly Site[],
 ): Promise<HostInspection> => {
   const errors = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>
       Promise.all([
-        inspectMemberHost(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}),
+        inspectMemberHost(site, locks.size === 0 ? filesOfOtherRuns(withLayouts(desired), site) : {}),
         readMemberJournal(site),
       ]).then(
         ([host, journal]) => ({

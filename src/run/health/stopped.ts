@@ -19,10 +19,7 @@ export const staysStopped = ({
  * quorum. Fewer may be part of a rolling restart. Containers and hosts that do not answer count as running.
  * Never rejects.
  */
-export const isClusterStopped = async (
-  { inputs: { desired } }: Run,
-  sites: readonly Site[],
-): Promise<boolean> => {
+export const isClusterStopped = async ({ desired }: Run, sites: readonly Site[]): Promise<boolean> => {
   // The search found no running member, so the check could not query one that starts later.
   if (!sites.some(canQuery)) return true
   // A container engine may start its containers at any moment.

@@ -1,6 +1,6 @@
 /** `health` for logins that cannot become root. It queries each member's metrics port through sshd. */
-import type { Desired } from '../../cluster/desired.js'
 import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
+import { type RunSettings, withLayouts } from '../../cluster/request.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags/flags.js'
 import { Failure, failureText, listOfProblems, type ProblemList } from '../../failure.js'
 import { healthAdvice } from '../../health/advice.js'
@@ -22,9 +22,9 @@ import { metricsPortCollector } from './metrics-port-collector.js'
  */
 export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void> => {
   const { sessions } = logins
-  const { desired } = run.inputs
+  const { desired } = run
   const metricsUrl = namedMetricsUrl(desired) ?? METRICS_URL
-  const sites = sessions.map((session) => makeSite(session, desired))
+  const sites = sessions.map((session) => makeSite(session, withLayouts(desired)))
   const refusals = listOfProblems(
     sessions.flatMap(({ member, whyNotRoot }) =>
       whyNotRoot
@@ -64,7 +64,7 @@ const unqueriedEndpoints = ({ endpoints }: HealthVerdict): HealthVerdict['endpoi
   endpoints.filter(({ error }) => isPortInaccessible(error))
 
 /** Returns the loopback URL for the first entry of `metrics-urls` that listens on loopback without TLS. */
-const namedMetricsUrl = ({ etcd }: Desired): string | undefined => {
+const namedMetricsUrl = ({ etcd }: RunSettings): string | undefined => {
   const ports = metricsPorts(etcd)
   const [port] = (etcd.metricsUrls ?? []).flatMap((url) => ports.filter((one) => coversLoopback(url, one)))
   return port === undefined ? undefined : metricsUrlAt(port)
@@ -75,7 +75,7 @@ const namedMetricsUrl = ({ etcd }: Desired): string | undefined => {
  * second cluster on the hosts, whose metrics port is only known from its unit.
  */
 const requireCheckableWithoutRoot = (
-  { inputs: { desired } }: Run,
+  { desired }: Run,
   sites: readonly Site[],
   refusals: ProblemList,
 ): void => {

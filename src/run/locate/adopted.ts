@@ -73,14 +73,14 @@ export const observeAdopted = async (
   sessions: readonly HostSession[],
   criteria: GivenPaths,
 ): Promise<LocatedAndObserved | undefined> => {
-  const members = stayingAndLeavingMembers(run.inputs.desired)
+  const members = stayingAndLeavingMembers(run.desired)
   const searched = await Promise.all(
     members.map(async (member, index) => {
       const host = await searchHost(sessions[index]!, member)
       return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, criteria)) }
     }),
   )
-  const runDesired = run.inputs.desired
+  const runDesired = run.desired
   const { operation, etcd } = runDesired
   const matching = chooseCluster(searched, criteria, 'running or stopped')
   if (
@@ -167,7 +167,7 @@ const examineMemberOnHost = async (
   if (serviceName === undefined || startsContainer(etcd))
     return { ...memberAndName(etcd), discovery: await discoverMember(run, session, member, container) }
   const service = await readService(session, serviceName)
-  if (service === undefined || keepsOurUnit(run.inputs.desired, service)) return memberAndName(etcd)
+  if (service === undefined || keepsOurUnit(run.desired, service)) return memberAndName(etcd)
   const withFiles = async (
     before: ExaminedService,
     wanted: readonly FileToCheck[],
@@ -177,7 +177,7 @@ const examineMemberOnHost = async (
     return { ...before, files: [...before.files, ...files] }
   }
   // With `layout: own` the inputs say where the files must go, and not where they are.
-  const knownPaths = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout
+  const knownPaths = run.desired.migrateLayout ? {} : run.inputs.explicitLayout
   // The config file is read first, because it names the other files.
   const withoutFiles = { etcd, service, files: [] }
   const withConfig = await withFiles(withoutFiles, configFilesToCheck(withoutFiles))
@@ -191,7 +191,7 @@ const examineMemberOnHost = async (
  * `sampleEtcd` is one member's etcd, whose peer port and service name stand for the whole cluster.
  */
 const desiredForAdoptedCluster = (
-  { inputs: { desired, explicitLayout } }: DiscoveryContext,
+  { desired, inputs: { explicitLayout } }: DiscoveryContext,
   hosts: readonly ExaminedHost[],
   sampleEtcd: EtcdCandidate,
   memberList: readonly MemberListed[],

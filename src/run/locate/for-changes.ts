@@ -42,7 +42,7 @@ export const createMemberFinder = (
   run: DiscoveryContext,
   sessions: readonly HostSession[],
 ): (() => Promise<LocatedAndObserved>) => {
-  let runDesired = run.inputs.desired
+  let runDesired = run.desired
   let lastFound: Desired | undefined
   // What to search the hosts for, if the members are in another tool's layout or in an earlier one of ours.
   let criteria: GivenPaths | undefined

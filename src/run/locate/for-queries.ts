@@ -9,6 +9,7 @@ import { hasPeerAddress, type Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isHealthCheck } from '../../cluster/operations.js'
 import { type DiscoveredMember, UNIT_DIR, overridePaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
+import { withLayouts } from '../../cluster/request.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { memberList } from '../../etcd/api/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
@@ -29,7 +30,7 @@ import {
 import { parseOurUnit } from '../../plan/state/present-members.js'
 import { withCurrentAddresses } from '../../plan/unset-inputs/retained-addresses.js'
 import type { HostSession } from '../../ssh/host-session.js'
-import { type Run, withDesired } from '../run.js'
+import { type DiscoveryContext, type Run, withDesired } from '../run.js'
 import {
   memberOn,
   searchHost,
@@ -54,7 +55,8 @@ export const findMembers = async (
   sessions: readonly HostSession[],
   unitDir = UNIT_DIR,
 ): Promise<Located> => {
-  const { desired: runDesired, explicitLayout } = initialRun.inputs
+  const runDesired = withLayouts(initialRun.desired)
+  const { explicitLayout } = initialRun.inputs
   const { dropIn } = overridePaths(runDesired.layout, unitDir)
   const unitsIn = async (layout: Layout) =>
     (await readUnits(sessions, { layout }, unitDir)).flatMap((reply, index) =>
@@ -96,7 +98,7 @@ export const findMembers = async (
  * directory lacks etcdctl or the certificate on all hosts, and the units name another.
  */
 const mergeLayout = (
-  { ci, inputs: { desired, explicitLayout } }: Run,
+  { ci, desired, inputs: { explicitLayout } }: Run & DiscoveryContext,
   unitLayout: Layout,
   missing: ReturnType<typeof filesMissingOnAllHosts>,
 ): Layout => {
@@ -121,11 +123,12 @@ const mergeLayout = (
  * paths in the inputs (`hasCopiedTools`), falls back to the inputs. Throws Failure.
  */
 const searchHosts = async (
-  run: Run,
+  run: Run & DiscoveryContext,
   sessions: readonly HostSession[],
   hasCopiedTools: boolean,
 ): Promise<Located> => {
-  const { desired, explicitLayout } = run.inputs
+  const { desired } = run
+  const { explicitLayout } = run.inputs
   const hosts = await Promise.all(sessions.map((session) => searchHost(session, memberOn(desired, session))))
   // A health check reports why each member has stopped.
   const state = isHealthCheck(desired.operation) ? 'running or stopped' : 'running'

@@ -1,6 +1,7 @@
 /** Finds old data: the data directories that a restore, removal or destroy renamed instead of deleting. */
 import { formerPath, type OldDataListing } from '../../cluster/data/old-data.js'
-import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js'
+import { stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { withLayouts } from '../../cluster/request.js'
 import { errorSentence } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { listOldData } from '../../observe/old-data.js'
@@ -8,7 +9,7 @@ import { withDestroyedEtcds } from '../../plan/data/destroy.js'
 import { oldDataLocations } from '../../plan/data/old-data-paths.js'
 import { chooseCluster } from '../../plan/locate/choose-cluster.js'
 import type { HostSession } from '../../ssh/host-session.js'
-import type { Run } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import { searchHost } from './search.js'
 
 /**
@@ -16,10 +17,12 @@ import { searchHost } from './search.js'
  * directories in `dataDirs`. Warns of hosts that cannot be read.
  */
 export const findOldData = async (
-  { ci, inputs: { desired, explicitLayout }, signal, startedAt }: Run,
+  run: Run,
   sessions: readonly (HostSession & Pick<Site, 'discovery'>)[],
   dataDirs: readonly string[] = [],
 ): Promise<OldDataListing> => {
+  const { ci, signal, startedAt } = run
+  const [desired, { explicitLayout }] = [withLayouts(run.desired), run.inputs]
   const warn = (error: unknown): never[] => {
     signal.throwIfAborted()
     ci.warning(errorSentence(error))
@@ -72,11 +75,8 @@ export const findOldData = async (
   }
 }
 
-/**
- * Returns `located`, the inputs as adjusted to the running cluster, with the directories of the original
- * inputs. Old data may be next to those directories, even if the cluster has moved away from them.
- */
-export const withRequestedDirectories = (located: Desired, original: Desired): Desired => ({
-  ...located,
-  layout: { ...original.layout, serviceName: located.layout.serviceName },
-})
+/** Old data may be next to the requested directories, even if the cluster has moved away from them. */
+export const withRequestedDirectories = (run: Run): Run => {
+  const { serviceName } = withLayouts(run.desired).layout
+  return withDesired(run, { ...run.desired, layout: { ...run.inputs.request.requestedLayout, serviceName } })
+}

@@ -4,6 +4,7 @@ import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type DiscoveredMember, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
+import type { RunSettings } from '../../cluster/request.js'
 import {
   Failure,
   type FailureFacts,
@@ -33,7 +34,7 @@ export interface SearchedHost extends HostEtcds {
   readonly destroyed: readonly EtcdCandidate[]
 }
 
-export const memberOn = (desired: Desired, session: HostSession): Member =>
+export const memberOn = (desired: RunSettings, session: HostSession): Member =>
   stayingAndLeavingMembers(desired).find(({ name }) => name === session.member)!
 
 /**
@@ -77,7 +78,7 @@ export const withPortsAndServiceOf = (desired: Desired, sampleEtcd: EtcdCandidat
  * reason why there are none. For a backup, they must be able to verify snapshots. Throws Failure.
  */
 export const discoverMember = async (
-  { inputs: { desired, explicitLayout } }: DiscoveryContext,
+  { desired, inputs: { explicitLayout } }: DiscoveryContext,
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
@@ -111,10 +112,7 @@ const withSnapshotTool = async (
  * Throws Failure unless enough hosts can query their running members: all for a defragmentation, restart or
  * reboot, and otherwise one. Warns of the hosts that cannot.
  */
-export const requireClientTools = (
-  { ci, inputs: { desired } }: DiscoveryContext,
-  sites: readonly Site[],
-): void => {
+export const requireClientTools = ({ ci, desired }: DiscoveryContext, sites: readonly Site[]): void => {
   const toolProblems = listOfProblems(
     sites.flatMap(({ member, discovery }) =>
       discovery?.process && typeof discovery.toolsOrReason === 'string'

@@ -28,7 +28,7 @@ interface Journal {
 
 /** Prints every journal that can be read, and warns of the others. Then throws Failure if any is missing. */
 export const printLogs = async (run: Run, options: LogOptions, print: Print): Promise<void> => {
-  const all = run.inputs.desired.members
+  const all = run.desired.members
   if (all.length === 0)
     throw new Failure({ what: 'logs reads the journals over SSH', next: 'set hosts instead of endpoints' })
   // A name that only an adopted member's host knows needs a search of all hosts.

@@ -5,6 +5,7 @@ import type { ChosenSnapshot, RestoreRequest } from '../../cluster/data/snapshot
 import { describeSnapshotContents, prefixRange, widestPrefixes } from '../../cluster/keys/keys.js'
 import { candidatePrefixes, resolvePrefixes } from '../../cluster/keys/prefixes.js'
 import type { Member } from '../../cluster/member.js'
+import { withLayouts } from '../../cluster/request.js'
 import { NOTHING_CHANGED } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { withScratchDir } from '../../host/scratch-member.js'
@@ -41,10 +42,10 @@ interface TargetHost {
 export const restoreKeys = async (initialRun: Run): Promise<void> => {
   const chooseSource = await prepareSource(initialRun)
   return withLocatedMembers(initialRun, async (run, sites, cleanupSites) => {
-    const { desired } = run.inputs
+    const { desired } = run
     const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
     const observed = await observeHosts(withDesired(run, { ...desired, members }), sites)
-    const refusal = refusalOfWrites(desired, observed)
+    const refusal = refusalOfWrites(withLayouts(desired), observed)
     if (refusal) await showPlan(run, observed, refusal)
     const source = await chooseSource(sites, {
       locatedRun: run,
@@ -53,7 +54,7 @@ export const restoreKeys = async (initialRun: Run): Promise<void> => {
     })
     const observation = { run, sites, cleanupSites, observed }
     const target = chooseHostForKeyRestore(observation, source.snapshot)
-    const lackOfSpace = refusalToOpenSnapshot(desired, observed, target.member, source.snapshot)
+    const lackOfSpace = refusalToOpenSnapshot(withLayouts(desired), observed, target.member, source.snapshot)
     if (lackOfSpace) await showPlan(run, observed, lackOfSpace)
     await withOpenSnapshot(observation, target, source, (scratch) =>
       planAndWriteKeys(observation, target, source.snapshot, scratch),
@@ -72,7 +73,7 @@ const chooseHostForKeyRestore = (
   { run, sites, observed }: Observation,
   snapshot: ChosenSnapshot,
 ): TargetHost => {
-  const candidates = writableMembers(run.inputs.desired, observed).map((member) => ({
+  const candidates = writableMembers(withLayouts(run.desired), observed).map((member) => ({
     member,
     site: sites.find((site) => site.member === member.name)!,
   }))
@@ -80,7 +81,7 @@ const chooseHostForKeyRestore = (
     .filter(({ site }) => canQuery(site))
     .toSorted((a, b) => Number(b.member.name === snapshot.member) - Number(a.member.name === snapshot.member))
   const hasSpace = ({ member }: TargetHost): boolean =>
-    !refusalToOpenSnapshot(run.inputs.desired, observed, member, snapshot)
+    !refusalToOpenSnapshot(withLayouts(run.desired), observed, member, snapshot)
   return usable.find(hasSpace) ?? usable[0] ?? candidates[0]!
 }
 
@@ -95,7 +96,7 @@ const withOpenSnapshot = (
   work: (scratch: SnapshotServer) => Promise<void>,
 ): Promise<void> => {
   const { snapshot } = source
-  const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot)
+  const binaries = chooseBinariesForSnapshot(run.desired, observed, site.member, snapshot)
   const open = (path: string, isTemporary: boolean): Promise<void> => {
     run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
     return withScratchMember(run, site, { path, isTemporary, binaries, skipHash: !snapshot.hasHash }, work)
@@ -135,7 +136,7 @@ const planAndWriteKeys = async (
   snapshot: ChosenSnapshot,
   { contents, keys }: SnapshotServer,
 ): Promise<void> => {
-  const { desired } = run.inputs
+  const { desired } = run
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
   const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', async () => {
@@ -153,10 +154,10 @@ const planAndWriteKeys = async (
   }
   onWritten(0)
   const surveyed = { member: member.name, snapshot, contents, unresolvedLines, surveys }
-  const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed))
+  const plan = await showPlan(run, observed, planRestoreKeys(withLayouts(desired), observed, surveyed))
   if (desired.mode === 'plan') return
   const { verify, finish } = finalChecks(run, { ...hosts, plan })
   const context = createApplyContext(run, plan, { ...hosts, rolledBack: [], unchangedState: NOTHING_CHANGED })
   await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
-  if (doAllMembersServe(desired, observed)) await finish()
+  if (doAllMembersServe(withLayouts(desired), observed)) await finish()
 }

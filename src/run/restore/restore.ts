@@ -17,6 +17,7 @@ import {
   type RestoreRecord,
   type RestoreHostFacts,
 } from '../../cluster/data/restore-record.js'
+import { withLayouts } from '../../cluster/request.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
 import { Failure, nextStepOf, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
@@ -73,7 +74,7 @@ export const restore = async (initialRun: Run): Promise<void> => {
   const chooseSource = await prepareSource(initialRun)
   await withCluster(initialRun, async (observe) => {
     const observation = await observe()
-    const inputsDigest = restoreInputsDigest(initialRun.inputs.desired)
+    const inputsDigest = restoreInputsDigest(withLayouts(initialRun.desired))
     const situation = await readRestoreSituation(observation, inputsDigest)
     const record = committedRestore(situation) ?? repeatedRestore(situation)
     return record
@@ -90,8 +91,8 @@ const readRestoreSituation = async (
   observation: Observation,
   inputsDigest: string,
 ): Promise<RestoreObservation> => {
-  const { inputs, progress } = observation.run
-  const { desired } = inputs
+  const { progress } = observation.run
+  const desired = withLayouts(observation.run.desired)
   const restoreRequest = desired.restore!
   // A file on the runner is identified by its hash, because its path or content may differ in the next run.
   const restoreFromKey = progress.restored?.snapshot.sha256 ?? JSON.stringify(restoreRequest.from)

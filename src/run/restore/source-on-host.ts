@@ -20,9 +20,8 @@ export interface FileOnHost {
 }
 
 /** Returns the session of the host in `MEMBER:/path`, which is a member's name or address. Throws Failure. */
-export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], given: string): HostSession => {
-  const name =
-    stayingAndLeavingMembers(inputs.desired).find(({ address }) => address === given)?.name ?? given
+export const namedHost = ({ desired }: Run, sessions: readonly HostSession[], given: string): HostSession => {
+  const name = stayingAndLeavingMembers(desired).find(({ address }) => address === given)?.name ?? given
   const session = sessions.find(({ member }) => member === name)
   if (session) return session
   throw new Failure({

@@ -161,7 +161,7 @@ const sourceAtHostPath = async (
     ...found,
   }
   // A backup may delete files in `snapshot-dir`, so such a file must be protected on its host.
-  const protectOn = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir ? holder : undefined
+  const protectOn = parentOf(snapshot.path) === run.desired.snapshot.dir ? holder : undefined
   return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.activity, protectOn)
 }
 
@@ -212,7 +212,7 @@ const requireUnchanged = (
 }
 
 const unreadMembers = (run: Run, sessions: readonly HostSession[]): readonly string[] =>
-  run.inputs.desired.members
+  run.desired.members
     .map(({ name }) => name)
     .filter((name) => !sessions.some(({ member }) => member === name))
 
@@ -237,7 +237,7 @@ const refuseKeysOfOlderSnapshot = ({ name }: ChosenSnapshot, unread: readonly st
  * single file on the runner is verified at once, so call this before any connection. Throws Failure.
  */
 export const prepareSource = async (run: Run): Promise<ChooseSource> => {
-  const { restore: request, health, snapshot: policy } = run.inputs.desired
+  const { restore: request, health, snapshot: policy } = run.desired
   if (request === undefined) throw new Error('only a restore has a source')
   const { from } = request
   // The inputs `confirm` and `expect-cluster-id` come first: after a restore, the hosts have a new cluster

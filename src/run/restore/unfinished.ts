@@ -31,7 +31,7 @@ const unfinishedRestoreAdvice = (records: readonly RestoreRecord[]) => ({
  * another cluster's, and only adds a note.
  */
 export const explainUnfinishedRestore = async (
-  { inputs, signal, progress }: Run,
+  { desired, signal, progress }: Run,
   sessions: readonly HostSession[],
   error: unknown,
 ): Promise<unknown> => {
@@ -43,7 +43,7 @@ export const explainUnfinishedRestore = async (
   const { why, next, advice } = unfinishedRestoreAdvice(records)
   const { what, each = [], kinds = [] } = error.facts
   // At other ports than those of the inputs, the restore may be that of a second cluster on these hosts.
-  return inputs.desired.members.some(({ peerUrl }) => peerUrlsInRestoreRecords(records).includes(peerUrl))
+  return desired.members.some(({ peerUrl }) => peerUrlsInRestoreRecords(records).includes(peerUrl))
     ? new Failure({ what, why, next, kinds: [...kinds, 'restore-unfinished'], advice: [advice] })
     : error.withFacts({ each: [...each, `${why} (${next})`] })
 }
