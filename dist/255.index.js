@@ -2726,7 +2726,7 @@ var percentiles = __webpack_require__(17947);
 
 
 const SLOW_MS = 10;
-const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
+const startDiskCheck = ({ desired }, { member, site }) => {
 	const { maxFsyncMs } = desired;
 	const measure = () => (0,data/* measureSyncTimes */.WR)(site).then((times) => ({ ok: true, value: (0,percentiles/* percentilesOf */.i)(times) }), (error) => ({ ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) }));
 	let latest = measure();
@@ -2752,18 +2752,24 @@ const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
 				next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
 			});
 		},
-		report: async () => {
-			const measured = await confirm(isSlow);
-			if (!isSlow(measured))
-				return say(`${member.name}: ${describe(measured)}`);
-			warn((0,message/* ofMember */.mB)(member.name, `${describe(measured)}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
-		},
+		result: async () => ({ member: member.name, measured: await confirm(isSlow) }),
 	};
+};
+const reportDisks = async ({ detail, warn }, checks) => {
+	const results = await Promise.all(checks.map((check) => check.result()));
+	for (const { member, measured } of results)
+		if (!isSlow(measured))
+			detail(`${member}: ${describe(measured)}`);
+	const slow = results.filter(({ measured }) => isSlow(measured));
+	if (slow.length === 0)
+		return;
+	const times = slow.flatMap(({ measured }) => (measured.ok ? formatMs(measured.value.p99) : []));
+	warn((0,message/* ofMember */.mB)(slow.map(({ member }) => member).join(', '), `a write of etcd's log takes ${times.join(', ')} (p99): above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
 };
 const checkDisk = async (context, host) => {
 	const check = startDiskCheck(context, host);
 	await check.enforceLimit();
-	await check.report();
+	await reportDisks(context, [check]);
 };
 const isSlow = (measured) => measured.ok && measured.value.p99 > SLOW_MS;
 const describe = (measured) => measured.ok
@@ -2856,7 +2862,7 @@ const fetchRelease = async (request, site, version) => {
 };
 const MIN_UPLOAD_BYTES_PER_S = 50_000;
 const sendRelease = async (context, host, { isMissing = false, version = context.desired.release.version } = {}) => {
-	const [{ fileProvider, say, debug, activity }, { member, machine, site }] = [context, host];
+	const [{ fileProvider, say, detail, debug, activity }, { member, machine, site }] = [context, host];
 	const { layout } = site;
 	const onHost = await findReleaseOnHost(context, site, version);
 	if (onHost) {
@@ -2885,7 +2891,7 @@ const sendRelease = async (context, host, { isMissing = false, version = context
 			markerDir: temporary/* MARKER_DIR */.$,
 			onBytes,
 		}).finally(() => activity.clear(member.name));
-		say(`${member.name}: etcd ${version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
+		detail(`${member.name}: etcd ${version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
 	}
 	return { version, sha256 };
 };
@@ -3141,9 +3147,9 @@ const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/*
 
 
 const startNewCluster = async (items, context) => {
-	const { desired, say, signal } = context;
+	const { desired, detail, signal } = context;
 	const starting = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	say(`starting ${starting.map(({ member }) => member.name).join(', ')}`);
+	detail(`starting ${starting.map(({ member }) => member.name).join(', ')}`);
 	const start = async (host, waitsForPort = false) => {
 		const until = waitsForPort ? { listensOn: desired.etcd.peerPort } : undefined;
 		await (0,host_service/* enableAndStart */.xq)(host.site, until);
@@ -3255,7 +3261,7 @@ const prepareHosts = async (items, context) => {
 	};
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, prepareHost, signal);
 	// Virtual machines can share a disk, so the upload to one host can slow down the others too.
-	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, async (host) => diskChecks.get(host)?.report(), signal);
+	await reportDisks(context, [...diskChecks.values()]);
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
 };
 const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.fileProvider.certificateFor(host.member), {
@@ -13635,4 +13641,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afe084187f3b33bb062500729e549f0394bfa12ca485b734f71fe8d4176550c1') throw new Error('etcd-deploy was updated during this run; run it again');

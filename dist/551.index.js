@@ -506,4 +506,4 @@ function diffArrays(oldArr, newArr, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e2311aafc81f62969b53cbf082409fe1ec9b530f5f004a2dc5faee6fc8c19cc7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afe084187f3b33bb062500729e549f0394bfa12ca485b734f71fe8d4176550c1') throw new Error('etcd-deploy was updated during this run; run it again');

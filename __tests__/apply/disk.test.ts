@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkDisk } from '../../src/apply/disk.js'
+import { checkDisk, reportDisks, startDiskCheck } from '../../src/apply/disk.js'
 import { hostsThat } from './context.fixture.js'
 
 /** The output of dd for 100 writes, of which `slow` take 30 ms. */
@@ -32,8 +32,21 @@ describe('the disk latency check for a new member', () => {
     const slow = await ask(undefined, writes(2), writes(2))
     expect(slow).toMatchObject({ failure: '', times: 2 })
     expect(slow.said).toMatch(
-      /^warning: etcd-10.0.0.1: its disk takes 0.4 ms \(p50\), 30 ms \(p99\) for a write of etcd's log.*$/,
+      /^warning: etcd-10.0.0.1: a write of etcd's log takes 30 ms \(p99\): above 10 ms.*$/,
     )
+  })
+
+  it('gives one warning for all slow disks', async () => {
+    const { context, said } = hostsThat(() => ({ stdout: writes(2) }))
+    await reportDisks(
+      context,
+      context.hosts.map((host) => startDiskCheck(context, host)),
+    )
+    expect(said).toEqual([
+      expect.stringContaining(
+        "warning: etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: a write of etcd's log takes 30 ms, 30 ms, 30 ms",
+      ),
+    ])
   })
 
   it('does not warn about a disk that was slow only during the upload', async () => {

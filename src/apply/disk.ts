@@ -15,18 +15,14 @@ const SLOW_MS = 10
 export interface DiskCheck {
   /** Throws Failure if `max-fsync` is set, and the disk is slower or cannot be measured. */
   readonly enforceLimit: () => Promise<void>
-  /** Logs the result, as a warning if the disk is slow. Call it when the run is not writing to any host. */
-  readonly report: () => Promise<void>
+  readonly result: () => Promise<{ readonly member: string; readonly measured: Answer<Percentiles> }>
 }
 
-type DiskContext = Pick<ApplyContext, 'desired' | 'say' | 'warn'>
+type DiskContext = Pick<ApplyContext, 'desired' | 'detail' | 'warn'>
 type DiskHost = Pick<HostContext, 'member' | 'site'>
 
 /** Starts measuring the fsync time of a member's WAL disk, so that other work can go on meanwhile. */
-export const startDiskCheck = (
-  { desired, say, warn }: DiskContext,
-  { member, site }: DiskHost,
-): DiskCheck => {
+export const startDiskCheck = ({ desired }: DiskContext, { member, site }: DiskHost): DiskCheck => {
   const { maxFsyncMs } = desired
   const measure = (): Promise<Answer<Percentiles>> =>
     measureSyncTimes(site).then(
@@ -54,24 +50,34 @@ export const startDiskCheck = (
         next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
       })
     },
-    report: async () => {
-      const measured = await confirm(isSlow)
-      if (!isSlow(measured)) return say(`${member.name}: ${describe(measured)}`)
-      warn(
-        ofMember(
-          member.name,
-          `${describe(measured)}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`,
-        ),
-      )
-    },
+    result: async () => ({ member: member.name, measured: await confirm(isSlow) }),
   }
+}
+
+/** Logs the results, with one warning for all slow disks. Call it when the run is not writing to any host. */
+export const reportDisks = async (
+  { detail, warn }: DiskContext,
+  checks: readonly DiskCheck[],
+): Promise<void> => {
+  const results = await Promise.all(checks.map((check) => check.result()))
+  for (const { member, measured } of results)
+    if (!isSlow(measured)) detail(`${member}: ${describe(measured)}`)
+  const slow = results.filter(({ measured }) => isSlow(measured))
+  if (slow.length === 0) return
+  const times = slow.flatMap(({ measured }) => (measured.ok ? formatMs(measured.value.p99) : []))
+  warn(
+    ofMember(
+      slow.map(({ member }) => member).join(', '),
+      `a write of etcd's log takes ${times.join(', ')} (p99): above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`,
+    ),
+  )
 }
 
 /** Runs the whole check at once. Throws Failure. */
 export const checkDisk = async (context: DiskContext, host: DiskHost): Promise<void> => {
   const check = startDiskCheck(context, host)
   await check.enforceLimit()
-  await check.report()
+  await reportDisks(context, [check])
 }
 
 const isSlow = (measured: Answer<Percentiles>): boolean => measured.ok && measured.value.p99 > SLOW_MS

@@ -57,7 +57,7 @@ export const sendRelease = async (
   host: HostContext,
   { isMissing = false, version = context.desired.release.version } = {},
 ): Promise<StoredRelease> => {
-  const [{ fileProvider, say, debug, activity }, { member, machine, site }] = [context, host]
+  const [{ fileProvider, say, detail, debug, activity }, { member, machine, site }] = [context, host]
   const { layout } = site
   const onHost = await findReleaseOnHost(context, site, version)
   if (onHost) {
@@ -90,7 +90,7 @@ export const sendRelease = async (
       markerDir: MARKER_DIR,
       onBytes,
     }).finally(() => activity.clear(member.name))
-    say(`${member.name}: etcd ${version} sent, ${formatByteProgress(size, size)}`)
+    detail(`${member.name}: etcd ${version} sent, ${formatByteProgress(size, size)}`)
   }
   return { version, sha256 }
 }

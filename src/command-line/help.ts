@@ -33,7 +33,7 @@ interface OperationHelp {
 const OPERATION_HELP: Readonly<Record<Operation, OperationHelp>> = {
   status: { summary: 'shows the members in a table, without waiting for them', examples: ['', 'production'] },
   health: {
-    summary: 'checks every member, and fails unless all are healthy',
+    summary: 'checks every member, and can issue client certificates',
     examples: ['', 'production --max-snapshot-age 48h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
   },
   diagnose: {

@@ -29,7 +29,7 @@ import {
   itemsWithHosts,
   withState,
 } from '../context.js'
-import { type DiskCheck, startDiskCheck } from '../disk.js'
+import { type DiskCheck, reportDisks, startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { filesReadAtStart } from '../record-loaded.js'
 import { fetchRelease, sendRelease, type StoredRelease } from '../release.js'
@@ -45,9 +45,9 @@ export const startNewCluster = async (
   items: readonly StageItems['bootstrap'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { desired, say, signal } = context
+  const { desired, detail, signal } = context
   const starting = hostsOfItems(context, items)
-  say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
+  detail(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
   const start = async (host: HostContext, waitsForPort = false): Promise<void> => {
     const until = waitsForPort ? { listensOn: desired.etcd.peerPort } : undefined
     await enableAndStart(host.site, until)
@@ -198,7 +198,7 @@ export const prepareHosts = async (
   }
   await onAllHosts(hosts, NOTHING_STARTED, prepareHost, signal)
   // Virtual machines can share a disk, so the upload to one host can slow down the others too.
-  await onAllHosts(hosts, NOTHING_STARTED, async (host) => diskChecks.get(host)?.report(), signal)
+  await reportDisks(context, [...diskChecks.values()])
   await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 
