@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'afe084187f3b33bb062500729e549f0394bfa12ca485b734f71fe8d4176550c1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0df1ca1a23a570002b121fcf554c93bf85cdb58495364a62f1eab5dbf774aa46') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -5149,6 +5149,9 @@ const requireSameDataAsOthers = async ({ desired, observed, hosts, plan, signal 
 	const { source: earlierComparison } = observed;
 	if (earlierComparison)
 		return earlierComparison;
+	const restored = (0,stage/* membersIn */.Jp)(plan.stages, 'restore-prove');
+	if (restored.length > 1)
+		return { kind: 'same', members: restored };
 	const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 	// After a restore, `observed` is about the cluster that is gone.
 	const cluster = desired.operation === 'restore' ? undefined : observed.cluster;
@@ -13641,4 +13644,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'afe084187f3b33bb062500729e549f0394bfa12ca485b734f71fe8d4176550c1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0df1ca1a23a570002b121fcf554c93bf85cdb58495364a62f1eab5dbf774aa46') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -38,7 +38,7 @@ export const takePlannedSnapshots = async (
 /**
  * Compares the data of a member with the other members' before its snapshot, and returns the result.
  * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
- * data during its observation, and gets that result instead.
+ * data during its observation, and a restore in its trial start, so they get that result instead.
  */
 const requireSameDataAsOthers = async (
   { desired, observed, hosts, plan, signal }: ApplyContext,
@@ -46,6 +46,8 @@ const requireSameDataAsOthers = async (
 ): Promise<SourceCompared> => {
   const { source: earlierComparison } = observed
   if (earlierComparison) return earlierComparison
+  const restored = membersIn(plan.stages, 'restore-prove')
+  if (restored.length > 1) return { kind: 'same', members: restored }
   const joining = membersIn(plan.stages, 'join')
   // After a restore, `observed` is about the cluster that is gone.
   const cluster = desired.operation === 'restore' ? undefined : observed.cluster
