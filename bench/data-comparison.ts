@@ -18,6 +18,7 @@ const SLACK_MS = 50
 /** A shorter baseline has fewer slow writes, so it only makes the target stricter. */
 const MAX_BASELINE_MS = 60_000
 const MAX_TIME_RATIO = 2
+const YIELDING_NODE = join(import.meta.dirname, 'yielding-node.sh')
 const DIVERGED = 'the members hold different data'
 
 type Inputs = Readonly<Record<string, string>>
@@ -120,7 +121,7 @@ const deployCluster = async (lab: Lab, version: string, download: string) => {
   const measure = async (operation: Operation, route: Route) => {
     const writers = startWriters(addresses, tls)
     await sleep(1000)
-    const result = await run(inputsFor(operation, route), { env })
+    const result = await run(inputsFor(operation, route), { env, node: YIELDING_NODE })
     const hasSnapshot =
       route === 'ssh'
         ? Boolean(result.outputs['snapshot'])

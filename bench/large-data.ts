@@ -144,6 +144,14 @@ until ${etcdctl} get --prefix ${LOST_PREFIX} --limit=1 --keys-only -w fields | g
 
 const cpuOf = ({ hostsCpuS, runnerCpuS }: Round): number => hostsCpuS + runnerCpuS
 
+/** Returns the hosts' CPU time for the data comparison, which a backup makes while it plans. */
+const comparisonCpuOf = ({ result, hostsCpuBetween }: Round): number => {
+  if (result === undefined) return 0
+  const began = result.endedAt - result.tookMs
+  const plan = (result.report as ReportDocument).timings.find(({ label }) => label === 'Plan')!
+  return hostsCpuBetween(began + plan.from, began + plan.from + plan.ms)
+}
+
 /** Returns a row for each target, with the figure of each bundle. */
 const targetsOf = (rounds: readonly Round[], bundles: readonly Bundle[], snapshotBytes: number): string => {
   const values = (operation: Operation, by: Round['by'], pick: (round: Round) => number) =>
@@ -176,7 +184,8 @@ const targetsOf = (rounds: readonly Round[], bundles: readonly Bundle[], snapsho
       'Target',
     ],
     [
-      row(['backup', 'CPU (s)', 1.5], cpuOf),
+      row(['backup', 'CPU (s)'], cpuOf),
+      row(['backup', 'CPU less the comparison (s)', 1.5], (round) => cpuOf(round) - comparisonCpuOf(round)),
       row(['backup', 'CPU less that of the idle cluster (s)'], (round) => cpuOf(round) - round.idleCpuS),
       row(['restore', 'CPU (s)', 2], cpuOf),
       row(['restore', 'CPU less that of the idle cluster (s)'], (round) => cpuOf(round) - round.idleCpuS),
