@@ -9581,6 +9581,7 @@ const probeOrReason = (start) => {
 
 
 
+
 const rollout_probe_STOP_MS = 1200;
 const phaseOfGap = (gap, spans) => {
 	const overlap = ({ from, to }) => Math.min(to, gap.to) - Math.max(from, gap.from);
@@ -9645,7 +9646,7 @@ const recordWriteGap = ({ ci, desired, progress }, gap) => {
 	const longest = (0,format/* formatDuration */.a3)(Math.ceil(gap.longestMs));
 	ci.info(`total: longest write gap ${longest}${phase}, ${(0,src_text/* count */.U9)(gap.failed, 'failed write')}`);
 	if (gap.unmeasuredMs)
-		ci.info(`The write gap was not measured for ${(0,format/* formatDuration */.a3)(gap.unmeasuredMs)} of the preparation, because the SSH connections were congested`);
+		(0,port/* logDetail */.Sg)(ci, `The write gap was not measured for ${(0,format/* formatDuration */.a3)(gap.unmeasuredMs)} of the preparation, because the SSH connections were congested`);
 };
 const preparationProbe = (start) => {
 	let running;
@@ -13644,4 +13645,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0df1ca1a23a570002b121fcf554c93bf85cdb58495364a62f1eab5dbf774aa46') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -10447,8 +10447,9 @@ const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 		if (!list?.ok)
 			return ((0,rule/* unavailableIfNoneAnswers */.R9)(input) ??
 				(input.metricsAnswers ? (0,reading/* readingOf */.MU)(input) : (0,reading/* unavailable */.hU)('no member returns it')));
-		// The list of a stray member would blame all the others.
-		const isFromStray = (majorityClusterId(input) ?? list.value.clusterId) !== list.value.clusterId;
+		// The list of a stray member would blame all the others. The gates of a rollout pass no ID with theirs.
+		const { clusterId } = list.value;
+		const isFromStray = clusterId !== '' && (majorityClusterId(input) ?? clusterId) !== clusterId;
 		return isFromStray ? (0,reading/* unavailable */.hU)('it came from a member of another cluster') : (0,reading/* readingOf */.MU)(input);
 	},
 	evaluate: ({ answers, metricsAnswers = [], expected, members }) => {
@@ -45627,4 +45628,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0df1ca1a23a570002b121fcf554c93bf85cdb58495364a62f1eab5dbf774aa46') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compareWithBaseline, createBaseline } from '../../src/engine/regressions.js'
+import { compareWithBaseline, createBaseline, uncheckedRules } from '../../src/engine/regressions.js'
 import { memberOf, viewOf } from './views.fixture.js'
 
 const sampleWithDown = (...names: readonly string[]) => ({
@@ -19,3 +19,7 @@ it.each([
     expect(regressions.length > 0).toBe(isNew)
   },
 )
+
+it('checks the member list of a healthy cluster, although the view has no cluster ID for it', () => {
+  expect(uncheckedRules(sampleWithDown()).map(({ kind }) => kind)).not.toContain('members')
+})

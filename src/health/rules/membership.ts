@@ -35,8 +35,9 @@ export const MEMBERSHIP = clusterRule({
         unavailableIfNoneAnswers(input) ??
         (input.metricsAnswers ? readingOf(input) : unavailable('no member returns it'))
       )
-    // The list of a stray member would blame all the others.
-    const isFromStray = (majorityClusterId(input) ?? list.value.clusterId) !== list.value.clusterId
+    // The list of a stray member would blame all the others. The gates of a rollout pass no ID with theirs.
+    const { clusterId } = list.value
+    const isFromStray = clusterId !== '' && (majorityClusterId(input) ?? clusterId) !== clusterId
     return isFromStray ? unavailable('it came from a member of another cluster') : readingOf(input)
   },
   evaluate: ({ answers, metricsAnswers = [], expected, members }) => {

@@ -1,6 +1,7 @@
 /** Decides whether the write probe runs during a rollout, and reports what it measured. */
 import type { WriteProbe } from '../../apply/write-probe.js'
 import type { PreparationProbe } from '../../apply/context.js'
+import { logDetail } from '../../ci/port.js'
 import type { Member } from '../../cluster/member.js'
 import type { RolloutTask } from '../../engine/driver.js'
 import type { Site } from '../../host/site.js'
@@ -110,7 +111,8 @@ const recordWriteGap = ({ ci, desired, progress }: Run, gap: WriteGap): void => 
   const longest = formatDuration(Math.ceil(gap.longestMs))
   ci.info(`total: longest write gap ${longest}${phase}, ${count(gap.failed, 'failed write')}`)
   if (gap.unmeasuredMs)
-    ci.info(
+    logDetail(
+      ci,
       `The write gap was not measured for ${formatDuration(gap.unmeasuredMs)} of the preparation, because the SSH connections were congested`,
     )
 }
