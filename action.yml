@@ -351,7 +351,8 @@ inputs:
       Rolls a change out in stages: a number of members, or `all-but-one`. `deploy` succeeds once that many members have
       the requested version and settings, and restarts no others. The number is a total, so repeating a run changes
       nothing, and a lower number undoes nothing. A `deploy` or `restore` that would complete a minor upgrade in spite of
-      the limit is refused. By default, all members are changed.
+      the limit is refused. By default, all members are changed. For `restart`, only the value `crashed` has an effect: it
+      restarts just the members whose crash holds up a rollout, which accepts that crash.
     default: (omitted)
   max-write-gap:
     description: >-

@@ -86,6 +86,7 @@ __webpack_require__.d(__webpack_exports__, {
   createFileProvider: function() { return /* reexport */ createFileProvider; },
   destroy: function() { return /* reexport */ destroy_destroy; },
   diagnose: function() { return /* reexport */ diagnose; },
+  fetchRelease: function() { return /* reexport */ fetchRelease; },
   listSnapshotsAndOldData: function() { return /* reexport */ listSnapshotsAndOldData; },
   reboot: function() { return /* reexport */ reboot; },
   restart: function() { return /* reexport */ restart; },
@@ -94,10 +95,130 @@ __webpack_require__.d(__webpack_exports__, {
   showBackupPlan: function() { return /* reexport */ showBackupPlan; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
-var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var cluster_paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/cluster/sizes.ts
 var cluster_sizes = __webpack_require__(49024);
+// EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
+var parse_unit = __webpack_require__(75341);
+// EXTERNAL MODULE: ./src/host/files.ts
+var files = __webpack_require__(73285);
+// EXTERNAL MODULE: ./src/host/release.ts + 1 modules
+var host_release = __webpack_require__(87790);
+// EXTERNAL MODULE: ./src/host/temporary.ts
+var temporary = __webpack_require__(69097);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var state_hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/time/format.ts
+var format = __webpack_require__(56622);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var releases_release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
+var staged_settings = __webpack_require__(21745);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+;// CONCATENATED MODULE: ./src/apply/release-on-host.ts
+
+
+
+
+
+
+
+const findReleaseOnHost = async (request, site, version) => {
+	if (!returnsTo(request, site.member, version))
+		return undefined;
+	const host = (0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member });
+	const wanted = { binDir: site.layout.binDir, version };
+	const kept = chooseKeptRelease(await (0,host_release/* listKeptReleases */.vq)(site, wanted), request.desired, version, host.machine);
+	const etcd = (0,adopted/* otherToolsBinary */.B)(host, version);
+	if (kept || etcd === undefined)
+		return kept;
+	const sha256 = await (0,host_release/* copyRelease */.nT)(site, { ...wanted, etcd }, 'check');
+	return sha256 === undefined ? undefined : { ...wanted, sha256, etcd };
+};
+const returnsTo = ({ observed, plan: { stages } }, member, version) => {
+	const current = (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, { name: member }), observed.cluster);
+	return (stages.some((stage) => stage.kind === 'start' && stage.items.some((item) => item.member === member)) ||
+		((0,staged_settings/* membersRestartedFor */.vz)(stages, 'release').includes(member) &&
+			(version === current || (0,cluster_version/* isDowngrade */.qk)([current], version))));
+};
+const chooseKeptRelease = (kept, { release }, version, machine) => {
+	const arch = (0,releases_release/* archOfMachine */.J4)(machine);
+	const withDigest = (digest = '') => kept.filter(({ sha256 }) => digest.startsWith(sha256));
+	const digests = release.archiveSha256.filter((digest) => digest.version !== '' || withDigest(digest.sha256).every((one) => one.version === version));
+	const given = (0,releases_release/* digestFromInput */.f_)(digests, version, arch);
+	const builds = kept.filter((one) => one.version === version);
+	const expected = withDigest(given ?? (0,releases_release/* pinnedDigest */.tN)(version, arch)).find((one) => builds.includes(one));
+	return expected ?? (given === undefined && builds.length === 1 ? builds[0] : undefined);
+};
+
+;// CONCATENATED MODULE: ./src/apply/release.ts
+
+
+
+
+
+
+
+
+
+const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
+const flagsToTry = ({ text, flags }) => flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(text) ?? []).slice(1);
+const fetchRelease = async (request, site, version) => {
+	if (await findReleaseOnHost(request, site, version))
+		return;
+	await request.fileProvider.archiveFor((0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member }).machine, version);
+};
+const MIN_UPLOAD_BYTES_PER_S = 50_000;
+const sendRelease = async (context, host, { isMissing = false, version = context.desired.release.version } = {}) => {
+	const [{ fileProvider, say, detail, debug, activity }, { member, machine, site }] = [context, host];
+	const { layout } = site;
+	const onHost = await findReleaseOnHost(context, site, version);
+	if (onHost) {
+		const { etcd } = onHost;
+		const sha256 = etcd === undefined ? undefined : await (0,host_release/* copyRelease */.nT)(site, { ...onHost, etcd }, 'copy');
+		say(`${member.name}: using etcd ${version} from ${etcd ?? (0,host_release/* releasePath */.bD)(onHost)}`);
+		return { version, sha256: sha256 ?? onHost.sha256 };
+	}
+	const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, version);
+	const location = { binDir: layout.binDir, version, sha256 };
+	if (!isMissing && (await (0,host_release/* isReleaseInstalled */.A$)(site, location)))
+		debug(`${member.name}: etcd ${version} is already installed`);
+	else {
+		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_BYTES_PER_S);
+		const onBytes = (bytes) => activity.set(`sending etcd ${version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
+		onBytes(0);
+		// Another tool's unit may run a copy of the binary, which only its digest identifies.
+		const recordsDigest = layout.adopted !== undefined;
+		await (0,host_release/* uploadArchive */.wG)(site, {
+			...location,
+			archive: path,
+			size,
+			arch,
+			timeoutMs,
+			recordsDigest,
+			markerDir: temporary/* MARKER_DIR */.$,
+			onBytes,
+		}).finally(() => activity.clear(member.name));
+		detail(`${member.name}: etcd ${version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
+	}
+	return { version, sha256 };
+};
+const installRelease = async (context, host) => {
+	const { layout } = host.site;
+	if (layout.adopted)
+		await (0,files/* ensureDirectories */.m5)(host.site);
+	const release = await sendRelease(context, host);
+	await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
+};
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/time/abort.ts
@@ -110,8 +231,6 @@ var cluster_member = __webpack_require__(16918);
 var cluster_observed = __webpack_require__(96556);
 // EXTERNAL MODULE: ./src/cluster/roll/phase.ts
 var phase = __webpack_require__(1963);
-// EXTERNAL MODULE: ./src/cluster/version.ts
-var cluster_version = __webpack_require__(98898);
 ;// CONCATENATED MODULE: ./src/engine/driver.ts
 // The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports
 // to a `RolloutListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
@@ -836,8 +955,6 @@ const causeFacts = (cause) => {
 
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/format.ts
-var format = __webpack_require__(56622);
 // EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/engine/crash-gate.ts
@@ -2314,8 +2431,6 @@ const defragmentEngine = defineEngine(async (engine) => {
 var moved_members = __webpack_require__(65644);
 // EXTERNAL MODULE: ./src/plan/state/unfinished-turns.ts
 var unfinished_turns = __webpack_require__(57341);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
-var cluster_paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
 // EXTERNAL MODULE: ./src/host/run-script.ts
@@ -2436,16 +2551,10 @@ var plan_plan = __webpack_require__(48720);
 var start_at_new_address = __webpack_require__(68107);
 // EXTERNAL MODULE: ./src/plan/release/crashes.ts
 var crashes = __webpack_require__(63582);
-// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
-var staged_settings = __webpack_require__(21745);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
-var state_hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
-var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
@@ -2644,8 +2753,6 @@ var host_restore = __webpack_require__(30132);
 var staged_files = __webpack_require__(33296);
 // EXTERNAL MODULE: ./src/host/stored-snapshots.ts
 var stored_snapshots = __webpack_require__(219);
-// EXTERNAL MODULE: ./src/host/temporary.ts
-var temporary = __webpack_require__(69097);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/apply/context.ts
@@ -2702,10 +2809,6 @@ const filesReadAtStart = ({ member, layout }, { observed }) => {
 
 // EXTERNAL MODULE: ./src/host/data.ts
 var data = __webpack_require__(68160);
-// EXTERNAL MODULE: ./src/host/files.ts
-var files = __webpack_require__(73285);
-// EXTERNAL MODULE: ./src/host/release.ts + 1 modules
-var host_release = __webpack_require__(87790);
 // EXTERNAL MODULE: ./src/host/service.ts
 var host_service = __webpack_require__(39609);
 // EXTERNAL MODULE: ./src/plan/changes.ts
@@ -2799,108 +2902,6 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 	if (code !== 0)
 		return { kind: 'untried', why: stderr.trim().split('\n').at(-1) || `exit status ${code}` };
 	return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', output: stderr };
-};
-
-// EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
-var parse_unit = __webpack_require__(75341);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
-var releases_release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var adopted = __webpack_require__(56266);
-;// CONCATENATED MODULE: ./src/apply/release-on-host.ts
-
-
-
-
-
-
-
-const findReleaseOnHost = async (request, site, version) => {
-	if (!returnsTo(request, site.member, version))
-		return undefined;
-	const host = (0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member });
-	const wanted = { binDir: site.layout.binDir, version };
-	const kept = chooseKeptRelease(await (0,host_release/* listKeptReleases */.vq)(site, wanted), request.desired, version, host.machine);
-	const etcd = (0,adopted/* otherToolsBinary */.B)(host, version);
-	if (kept || etcd === undefined)
-		return kept;
-	const sha256 = await (0,host_release/* copyRelease */.nT)(site, { ...wanted, etcd }, 'check');
-	return sha256 === undefined ? undefined : { ...wanted, sha256, etcd };
-};
-const returnsTo = ({ observed, plan: { stages } }, member, version) => {
-	const current = (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, { name: member }), observed.cluster);
-	return (stages.some((stage) => stage.kind === 'start' && stage.items.some((item) => item.member === member)) ||
-		((0,staged_settings/* membersRestartedFor */.vz)(stages, 'release').includes(member) &&
-			(version === current || (0,cluster_version/* isDowngrade */.qk)([current], version))));
-};
-const chooseKeptRelease = (kept, { release }, version, machine) => {
-	const arch = (0,releases_release/* archOfMachine */.J4)(machine);
-	const withDigest = (digest = '') => kept.filter(({ sha256 }) => digest.startsWith(sha256));
-	const digests = release.archiveSha256.filter((digest) => digest.version !== '' || withDigest(digest.sha256).every((one) => one.version === version));
-	const given = (0,releases_release/* digestFromInput */.f_)(digests, version, arch);
-	const builds = kept.filter((one) => one.version === version);
-	const expected = withDigest(given ?? (0,releases_release/* pinnedDigest */.tN)(version, arch)).find((one) => builds.includes(one));
-	return expected ?? (given === undefined && builds.length === 1 ? builds[0] : undefined);
-};
-
-;// CONCATENATED MODULE: ./src/apply/release.ts
-
-
-
-
-
-
-
-
-
-const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
-const flagsToTry = ({ text, flags }) => flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(text) ?? []).slice(1);
-const fetchRelease = async (request, site, version) => {
-	if (await findReleaseOnHost(request, site, version))
-		return;
-	await request.fileProvider.archiveFor((0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member }).machine, version);
-};
-const MIN_UPLOAD_BYTES_PER_S = 50_000;
-const sendRelease = async (context, host, { isMissing = false, version = context.desired.release.version } = {}) => {
-	const [{ fileProvider, say, detail, debug, activity }, { member, machine, site }] = [context, host];
-	const { layout } = site;
-	const onHost = await findReleaseOnHost(context, site, version);
-	if (onHost) {
-		const { etcd } = onHost;
-		const sha256 = etcd === undefined ? undefined : await (0,host_release/* copyRelease */.nT)(site, { ...onHost, etcd }, 'copy');
-		say(`${member.name}: using etcd ${version} from ${etcd ?? (0,host_release/* releasePath */.bD)(onHost)}`);
-		return { version, sha256: sha256 ?? onHost.sha256 };
-	}
-	const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, version);
-	const location = { binDir: layout.binDir, version, sha256 };
-	if (!isMissing && (await (0,host_release/* isReleaseInstalled */.A$)(site, location)))
-		debug(`${member.name}: etcd ${version} is already installed`);
-	else {
-		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_BYTES_PER_S);
-		const onBytes = (bytes) => activity.set(`sending etcd ${version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
-		onBytes(0);
-		// Another tool's unit may run a copy of the binary, which only its digest identifies.
-		const recordsDigest = layout.adopted !== undefined;
-		await (0,host_release/* uploadArchive */.wG)(site, {
-			...location,
-			archive: path,
-			size,
-			arch,
-			timeoutMs,
-			recordsDigest,
-			markerDir: temporary/* MARKER_DIR */.$,
-			onBytes,
-		}).finally(() => activity.clear(member.name));
-		detail(`${member.name}: etcd ${version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
-	}
-	return { version, sha256 };
-};
-const installRelease = async (context, host) => {
-	const { layout } = host.site;
-	if (layout.adopted)
-		await (0,files/* ensureDirectories */.m5)(host.site);
-	const release = await sendRelease(context, host);
-	await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
 };
 
 ;// CONCATENATED MODULE: ./src/apply/check-key-pair.ts
@@ -3306,10 +3307,12 @@ const PREPARATIONS = {
 var restore_record = __webpack_require__(71959);
 // EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
+// EXTERNAL MODULE: ./src/host/entries.ts
+var entries = __webpack_require__(55158);
 // EXTERNAL MODULE: ./src/observe/query.ts
 var query = __webpack_require__(79096);
-// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
-var stopped = __webpack_require__(1666);
+// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts + 1 modules
+var stopped = __webpack_require__(44969);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
 // EXTERNAL MODULE: external "node:timers/promises"
@@ -3473,11 +3476,17 @@ const answerInTime = async (pending) => {
 
 
 
+
+
+
+
+
 const start_POLL_INTERVAL_MS = 200;
 const start_ANSWER_MS = 3000;
 const KEEP_RUNNING = 'the members that were started keep running';
 const startStoppedMembers = async (items, context) => {
 	const { observed, say, signal } = context;
+	await (0,apply_context/* onAllHosts */.ko)((0,apply_context/* itemsWithHosts */._n)(context, items), 'no member was started', ({ item, host }) => switchRelease(item, context, host), signal);
 	// The members start with their existing units, whatever ports the inputs request.
 	const starting = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => ({
 		...host,
@@ -3486,9 +3495,11 @@ const startStoppedMembers = async (items, context) => {
 	say(`starting ${(0,apply_context/* namesOfHosts */.Z2)(starting)}`);
 	const startErrors = new Map();
 	const enqueue = newStartQueue(context);
-	await Promise.all(starting.map(async (host) => {
+	await Promise.all(starting.map(async (host, index) => {
+		// In a crash loop, a start would leave the process of the former release alone.
+		const start = items[index]?.version === undefined ? host_service/* startStopped */.IJ : host_service/* restartService */.PE;
 		try {
-			await enqueue(host.site, () => (0,host_service/* startStopped */.IJ)(host.site));
+			await enqueue(host.site, () => start(host.site));
 			void context.audit(host, 'started, because it was stopped');
 		}
 		catch (error) {
@@ -3500,6 +3511,20 @@ const startStoppedMembers = async (items, context) => {
 	say(`${(0,apply_context/* namesOfHosts */.Z2)(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`);
 	for (const { member } of others)
 		context.warn((0,message/* ofMember */.mB)(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'));
+};
+const switchRelease = async ({ version, unit: writesUnit }, context, host) => {
+	if (version === undefined)
+		return;
+	const { site } = host;
+	const unit = host.unit();
+	await (0,files/* ensureDirectories */.m5)(site);
+	const release = await sendRelease(context, host, { version });
+	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(site.layout, release), version, flags: flagsToTry(unit) });
+	await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release });
+	if (writesUnit)
+		await (0,staged_files/* putMemberFiles */.Zd)(site, { unit: unit.text, config: unit.config });
+	await (0,entries/* reloadUnits */.rS)(site);
+	await context.audit(host, `install release: ${version}`);
 };
 const waitUntilServing = async (context, starting, startErrors) => {
 	const { desired, observed, activity, signal, startedAt } = context;
@@ -6498,8 +6523,6 @@ const completeStoredMemberLists = async (items, context) => {
 var facts_paths = __webpack_require__(39606);
 // EXTERNAL MODULE: ./src/etcd/storage/commit-mark.ts
 var commit_mark = __webpack_require__(66365);
-// EXTERNAL MODULE: ./src/host/entries.ts
-var entries = __webpack_require__(55158);
 // EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
 var bootstrap_evidence = __webpack_require__(29733);
 // EXTERNAL MODULE: ./src/etcd/unit/rewrite-start.ts
@@ -11911,9 +11934,12 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
+// EXTERNAL MODULE: ./src/run/deploy/upgrade-evidence.ts
+var upgrade_evidence = __webpack_require__(89183);
 // EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
 var for_changes = __webpack_require__(38470);
 ;// CONCATENATED MODULE: ./src/run/restart.ts
+
 
 
 
@@ -11949,7 +11975,9 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 	// `cleanupSites` are SSH sessions to the same hosts that survive a cancel.
 	const { sites, cleanupSites } = observation;
 	const { observed, plan, target } = await initialRun.group('Plan', async () => {
-		const observed = await withBootFacts(operation, observation);
+		const withBoots = await withBootFacts(operation, observation);
+		const { restartsOnlyCrashed } = initialRun.desired;
+		const observed = restartsOnlyCrashed ? await (0,upgrade_evidence/* withMemberHistories */.X)(withBoots, sites) : withBoots;
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(observation.run, observed) };
 	});
 	if (target.mode === 'plan')
@@ -13641,8 +13669,9 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 
 
+
 /***/ })
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -221,7 +221,7 @@ const readReport = (path) => {
 
 /***/ }),
 
-/***/ 78122:
+/***/ 24747:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -260,8 +260,6 @@ var stage = __webpack_require__(74445);
 var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
-var hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
 // EXTERNAL MODULE: ./src/run/load-executors.ts
@@ -282,8 +280,8 @@ var credentials = __webpack_require__(82759);
 
 
 
-
-const requireDeployToPass = async (run, observed, plan) => {
+const requireDeployToPass = async (observation, plan) => {
+	const { run, observed } = observation;
 	requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(plan));
 	const { missingKeyWarning } = run.inputs;
 	if (missingKeyWarning && needsSigner(run, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
@@ -292,7 +290,7 @@ const requireDeployToPass = async (run, observed, plan) => {
 	if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
 		for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
 			run.ci.warning(warning);
-	await prefetchReleases(run, plan, { observed, next: [], state: failure/* NOTHING_CHANGED */.Dh });
+	await prefetchReleases(observation, plan, { next: [], state: failure/* NOTHING_CHANGED */.Dh });
 };
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
 const requireNoAlarms = ({ cluster }, { stages }) => {
@@ -310,16 +308,16 @@ const requireNoAlarms = ({ cluster }, { stages }) => {
 		kinds: (0,failure/* kindsOf */.tG)(findings),
 	});
 };
-const prefetchReleases = async (run, plan, { observed, next, state }) => {
-	const archivesIn = (stages) => stages
-		.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
-		.map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w4)(observed, { name: member }).machine }));
-	const fetched = archivesIn(next);
-	const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
-	if (archives.length === 0)
+const prefetchReleases = async ({ run, observed, sites }, plan, { next, state }) => {
+	const itemsIn = (stages) => stages.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []));
+	const stages = (0,plan_plan/* allStages */.Dk)(plan);
+	const items = itemsIn(stages).filter(({ member, version }) => !itemsIn(next).some((other) => other.member === member && other.version === version));
+	if (items.length === 0)
 		return;
-	const fileProvider = (await (0,load_executors/* loadExecutors */.P)()).createFileProvider(run);
-	await run.group('Check the releases', () => Promise.all(archives.map(({ machine, version }) => fileProvider.archiveFor(machine, version))).catch((error) => {
+	const { createFileProvider, fetchRelease } = await (0,load_executors/* loadExecutors */.P)();
+	const request = { desired: run.desired, observed, plan: { stages }, fileProvider: createFileProvider(run) };
+	const siteOf = (name) => sites.find(({ member }) => member === name);
+	await run.group('Check the releases', () => Promise.all(items.map(({ member, version }) => fetchRelease(request, siteOf(member), version))).catch((error) => {
 		throw (0,context/* withState */.Q2)(error, state);
 	}));
 };
@@ -398,8 +396,10 @@ var locate_sites = __webpack_require__(33680);
 var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
-// EXTERNAL MODULE: ./src/observe/observe.ts + 7 modules
-var observe = __webpack_require__(80730);
+// EXTERNAL MODULE: ./src/observe/observe.ts + 8 modules
+var observe = __webpack_require__(77106);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/warnings/known-changes.ts + 1 modules
 var known_changes = __webpack_require__(7726);
 ;// CONCATENATED MODULE: ./src/run/deploy/authentication-status.ts
@@ -497,135 +497,8 @@ const withApprovedMembers = (run, proposal) => {
 };
 const isReady = (choice) => choice.planned.plan.kind === 'ready';
 
-// EXTERNAL MODULE: ./src/cluster/version.ts
-var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/health/finding.ts
-var finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
-var start_history = __webpack_require__(33555);
-// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
-var point_of_no_return = __webpack_require__(66128);
-// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
-var staged_settings = __webpack_require__(21745);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
-var current_member = __webpack_require__(68763);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
-var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/report/upgrade-evidence.ts
-var upgrade_evidence = __webpack_require__(92694);
-// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
-var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
-var host_collector = __webpack_require__(46902);
-;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
-// A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
-// gathers the evidence for continuing it: whether the updated members have crashed, and their health.
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const withMemberHistories = async (observed, sites, previous, draft) => {
-	const versions = memberVersions(observed);
-	// If the last member on the old version is lost, only the plan shows that the others have been upgraded.
-	const [upgrade] = draft.kind === 'ready' ? (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(draft)) : [];
-	const isUpgraded = (version) => versions.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
-		(upgrade !== undefined && !upgrade.isMinorGuessed && (0,cluster_version/* compareMinors */.I2)(version, `${upgrade.from}.0`) > 0);
-	if (!versions.some(({ version }) => isUpgraded(version)) && !dependsOnHistories(draft))
-		return observed;
-	const replies = await Promise.all(versions.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readHistory(site, version))));
-	// Keeps the history of an upgraded member, and that of a version that crashed and no longer runs.
-	const histories = replies
-		.map(({ release }) => release)
-		.filter(({ member, version, crashes = 0 }) => versions.some((current) => current.member === member && current.version === version)
-		? isUpgraded(version) || version === previous?.upgrade?.to
-		: crashes > 0);
-	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && (host.hasMemberData || (0,current_member/* ourMemberHoldsData */.fm)(host)));
-	// A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
-	const joining = draft.kind === 'ready' ? (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(draft), 'join') : [];
-	const settingsHistories = replies
-		.map(({ settings }) => settings)
-		.filter((history) => hasData(history) || (history.state === 'staged' && joining.includes(history.member)));
-	return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories };
-};
-const dependsOnHistories = (plan) => plan.kind === 'ready' &&
-	[
-		...(plan.remaining ?? []),
-		...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(plan), 'release'),
-		...(0,staged_settings/* membersWithNewUnit */._c)((0,plan_plan/* allStages */.Dk)(plan)),
-		...(0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'remove'),
-	].length > 0;
-const readHistory = (site, version) => (0,start_history/* readMemberHistory */.D3)(site, version).catch((error) => {
-	const release = { member: site.member, version, unread: (0,failure/* errorClause */.Y7)(error) };
-	return { release, settings: { ...release, state: 'unknown' } };
-});
-const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* currentVersionOf */.dd)(host, cluster) }));
-const showUpgradeEvidence = async (run, sites, observed, draft) => {
-	const pending = draft.kind === 'ready'
-		? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(draft), 'unit'), ...(draft.remaining ?? [])]
-		: [];
-	const histories = observed.histories ?? (0,staged_settings/* historiesOfUpdatedMembers */.CM)(observed, pending);
-	if (histories.length === 0)
-		return;
-	const { desired } = run;
-	const members = currentMembers(desired, observed);
-	const singleCheck = (0,run_run/* withDesired */.Be)(run, {
-		...desired,
-		members,
-		operation: 'health',
-		mode: 'do',
-		health: { ...desired.health, timeoutMs: 0 },
-	});
-	const memberSites = sites.filter(({ member }) => members.some(({ name }) => name === member));
-	const resultOrError = await (0,check/* assessHealth */.XH)(singleCheck, (0,host_collector/* hostCollector */.k)(singleCheck, memberSites)).catch((error) => (0,failure/* errorClause */.Y7)(error));
-	run.signal.throwIfAborted();
-	const evidence = memberVersions(observed).map(({ member, version }) => ({
-		member,
-		version,
-		// Without histories of a version change, the rollout is one of settings.
-		...(observed.histories === undefined && { ofSettings: true }),
-		history: histories.find((history) => history.member === member),
-		...healthOf(member, resultOrError),
-	}));
-	run.progress.upgradeEvidence = evidence;
-	for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
-		run.ci.info(line);
-};
-const currentMembers = (desired, { hosts, cluster }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-	const host = hosts.find((candidate) => candidate.member === member.name);
-	const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
-	return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
-});
-const healthOf = (member, resultOrError) => {
-	if (typeof resultOrError === 'string')
-		return { findings: [`not checked: ${resultOrError}`] };
-	const { findings, endpoints } = resultOrError.verdict;
-	const endpoint = endpoints.find(({ name }) => name === member);
-	if (endpoint === undefined)
-		return { findings: ['not checked: it is not in the member list'] };
-	const metrics = resultOrError.readings.members?.[endpoints.indexOf(endpoint)]?.metrics;
-	return {
-		findings: findings
-			// An unfinished upgrade and a past outage say nothing about the release. Crashes have their own column.
-			.filter(({ kind }) => kind !== 'cluster-version' && kind !== 'recent-outage')
-			.filter(({ members }) => members.length === 0 || members.includes(member))
-			.map(finding/* causeWithEvidence */.tw),
-		latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
-		memoryBytes: metrics?.ok ? metrics.value.memoryBytes : undefined,
-	};
-};
-
+// EXTERNAL MODULE: ./src/run/deploy/upgrade-evidence.ts
+var upgrade_evidence = __webpack_require__(89183);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/host/as-member.ts
@@ -744,10 +617,10 @@ const planStep = async (observation, previous) => {
 	requireCaInputs(run, observation.observed);
 	const seen = withSparedMember(run, observation.observed, previous);
 	const draft = (0,decide/* planFrom */.MI)(run, seen);
-	const withHistories = operation === 'deploy' ? await withMemberHistories(seen, sites, previous?.plan, draft.plan) : seen;
+	const withHistories = operation === 'deploy' ? await (0,upgrade_evidence/* withMemberHistories */.X)(seen, sites, previous?.plan, draft.plan) : seen;
 	const observed = await withAuthenticationStatus(run, sites, withHistories, draft.plan);
 	if (mode === 'plan')
-		await showUpgradeEvidence(run, sites, observed, draft.plan);
+		await (0,upgrade_evidence/* showUpgradeEvidence */.p)(run, sites, observed, draft.plan);
 	let proposal = { observed, planned: observed === seen ? draft : (0,decide/* planFrom */.MI)(run, observed) };
 	if (dependsOnSnapshots(proposal.planned.plan, observed)) {
 		const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
@@ -778,7 +651,7 @@ const newStepApplier = () => {
 		requireCaInputs(observation.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
 		// A printed plan is a new one, so the etcd releases that it needs have not been downloaded yet.
 		if (wasPlanPrinted)
-			await prefetchReleases(observation.run, plan, { observed, next: stages, state: unchangedState });
+			await prefetchReleases(observation, plan, { next: stages, state: unchangedState });
 		const run = (0,run_run/* withDesired */.Be)(observation.run, target);
 		const sites = (0,locate_sites/* sitesForStep */.wp)(observation.sites, { target, stages, observed });
 		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
@@ -837,7 +710,7 @@ const showDeployPlan = (initialRun) => (0,observation/* withCluster */.Bq)(initi
 });
 const planAndShow = async (observation) => {
 	const decision = await observation.run.group('Plan', async () => approveStep(observation, await planStep(observation)));
-	await requireDeployToPass(observation.run, observation.observed, decision.plan);
+	await requireDeployToPass(observation, decision.plan);
 	return decision;
 };
 const recordRemaining = ({ desired, progress }, { remaining = [], openEnd }) => {
@@ -871,10 +744,10 @@ const planOrFinishDeploy = async (planning, begin) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80730);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77106);
 /* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39679);
-/* harmony import */ var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1666);
+/* harmony import */ var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(44969);
 
 
 
@@ -914,4 +787,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -414,9 +414,11 @@ const withChecksumChanges = (host, checksumChanges) => {
 const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
 	const { layout } = facts.adopted;
 	const quotaBytes = layout.adopted?.quotaBytes;
+	const releaseInBinDir = host.binaries.etcd?.version;
 	return {
 		...host,
 		...facts,
+		...(releaseInBinDir && { releaseInBinDir }),
 		...(quotaBytes && { quotaBytes }),
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
@@ -2437,4 +2439,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -372,9 +372,12 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 	// Without a complete search, a host without data would look blank and might get a second etcd.
 	if (host.unsearched && !host.hasMemberData)
 		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .incompleteSearchFailure */ .bP)(site, host.unsearched);
+	const rowsOf = (0,_rows_js__WEBPACK_IMPORTED_MODULE_8__/* .rowsByKey */ .E)(stdout);
+	const [startSeconds] = rowsOf('born').map(([seconds]) => Number(seconds));
 	return {
-		host: { ...host, ...parseForeignEntries((0,_rows_js__WEBPACK_IMPORTED_MODULE_8__/* .rowsByKey */ .E)(stdout)) },
+		host: { ...host, ...parseForeignEntries(rowsOf) },
 		results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout)),
+		processAgeMs: startSeconds && trip.receivedMs + host.clockSkewMs - startSeconds * 1000,
 		checksumChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractChecksumChanges */ .Qm)(stdout),
 		walHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractWalHead */ .KI)(stdout),
 		raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRaftSnapshot */ .tc)(stdout),
@@ -421,9 +424,11 @@ const withChecksumChanges = (host, checksumChanges) => {
 const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
 	const { layout } = facts.adopted;
 	const quotaBytes = layout.adopted?.quotaBytes;
+	const releaseInBinDir = host.binaries.etcd?.version;
 	return {
 		...host,
 		...facts,
+		...(releaseInBinDir && { releaseInBinDir }),
 		...(quotaBytes && { quotaBytes }),
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
@@ -455,7 +460,7 @@ const withDiscoveredFacts = async (site, facts) => {
 
 /***/ }),
 
-/***/ 80730:
+/***/ 77106:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -466,7 +471,7 @@ __webpack_require__.d(__webpack_exports__, {
   rU: function() { return /* binding */ startObservation; }
 });
 
-// UNUSED EXPORTS: observeExitReason, observeServedCertificate, observeUpgrade, retryAtCurrentAddress
+// UNUSED EXPORTS: observeServedCertificate, observeUpgrade, retryAtCurrentAddress
 
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
@@ -482,8 +487,6 @@ var version = __webpack_require__(98898);
 var etcdctl = __webpack_require__(50322);
 // EXTERNAL MODULE: ./src/etcd/api/replies.ts
 var api_replies = __webpack_require__(43941);
-// EXTERNAL MODULE: ./src/etcd/exit-reason.ts
-var exit_reason = __webpack_require__(6193);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
@@ -500,8 +503,6 @@ var failure = __webpack_require__(1633);
 var host_etcdctl = __webpack_require__(63869);
 // EXTERNAL MODULE: ./src/host/facts.ts
 var host_facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/host/service.ts
-var host_service = __webpack_require__(39609);
 // EXTERNAL MODULE: ./src/ssh/tls.ts
 var tls = __webpack_require__(30979);
 // EXTERNAL MODULE: ./src/cluster/status/alarms.ts
@@ -648,12 +649,79 @@ const observeClusterVersion = async (hosts, cluster, metrics) => {
 	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* isLayoutKnown */.s8)(site));
 	const fromMetrics = newestNegotiated(metrics.map((one) => one?.clusterVersion ?? ''));
 	const doAllHaveData = cluster?.members.every((row) => row.name === '' || withData.some((observed) => (0,observe_links/* isHostOf */.UC)(observed, row)));
-	// A member that still has its data shows its version on its host, so no database has to be read then.
-	if (fromMetrics !== undefined || doAllHaveData)
+	// If all members have their data and no run has upgraded any, their binaries show the cluster version.
+	const versions = [
+		...(cluster?.statuses ?? []).map(({ version }) => version),
+		...withData.map(({ host }) => host.binaries.etcd?.version ?? ''),
+	];
+	const isUniform = new Set(versions.map(version/* minorOf */.Hs)).size === 1 && !withData.some(({ host }) => host.releaseInBinDir);
+	if (fromMetrics !== undefined || (doAllHaveData && isUniform))
 		return fromMetrics;
 	return newestNegotiated(await Promise.all(withData.map(fromDatabase)));
 };
 const newestNegotiated = (versions) => versions.filter(version/* isNegotiatedVersion */.jk).sort(version/* compareMinors */.I2).at(-1);
+
+// EXTERNAL MODULE: ./src/cluster/status/answers.ts
+var status_answers = __webpack_require__(51286);
+// EXTERNAL MODULE: ./src/etcd/exit-reason.ts
+var exit_reason = __webpack_require__(6193);
+// EXTERNAL MODULE: ./src/host/service.ts
+var host_service = __webpack_require__(39609);
+;// CONCATENATED MODULE: ./src/observe/crash-loop.ts
+
+
+
+
+const MAX_LIFETIME_MS = 300_000;
+const MARGIN_MS = 10_000;
+const betweenRestarts = async (site, facts) => {
+	const { host, results, processAgeMs = 0 } = facts;
+	const { service, process, environment } = host;
+	const answers = results.some(({ code, stderr }) => code === 0 || (0,status_answers/* authenticationRefusal */.dz)(stderr) !== undefined);
+	const isStarted = ['activating', 'active', 'deactivating'].includes(service.activeState);
+	if (service.restarts === 0 || !isStarted || answers || process?.suspended)
+		return facts;
+	if (process === undefined && isWaitingForRestart(service))
+		return facts;
+	const journal = await (0,host_service/* lastCrashJournal */.hZ)(site);
+	const hasOutlivedIt = processAgeMs > 2 * Math.min(durationOf(journal), MAX_LIFETIME_MS) + MARGIN_MS;
+	if ((0,exit_reason/* exitReasonInJournal */.rH)(journal).fatalMessage === '' || hasOutlivedIt)
+		return facts;
+	return {
+		...facts,
+		results: [],
+		host: {
+			...host,
+			service: { ...service, activeState: 'activating', subState: 'auto-restart', mainPid: 0 },
+			process: undefined,
+			// The listeners may be those of the following process already.
+			listeners: host.listeners.filter(({ pid, command }) => pid !== process?.pid && command !== 'etcd'),
+			...(environment && { environment: { given: environment.given } }),
+		},
+	};
+};
+const isWaitingForRestart = ({ subState }) => subState.startsWith('auto-restart');
+const durationOf = (journal) => {
+	const times = [...journal.matchAll(/^\d{4}-\S+/gm)].map(([time]) => Date.parse(time));
+	return (times.at(-1) ?? 0) - (times[0] ?? 0) || 0;
+};
+const observeExitReason = async (site, { service, process, deletedOpenFile, raftSnapshot, }) => {
+	// Without a process, `deletedOpenFile` is a database file that is missing although the WAL exists. Until
+	// its first raft snapshot, etcd rebuilds such a database (`isRewritable`) from the WAL.
+	if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
+		return { damaged: `${deletedOpenFile.path} is missing` };
+	const hasExited = service.activeState === 'failed' || isWaitingForRestart(service);
+	if (process !== undefined || !hasExited)
+		return {};
+	const last = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
+	// systemd may have started the next process since.
+	const hasRestarted = last.ended === '' && last.fatalMessage === '' && isWaitingForRestart(service);
+	const { fatalMessage } = hasRestarted ? (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastCrashJournal */.hZ)(site)) : last;
+	const keyPairError = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
+	if (keyPairError !== '')
+		return { keyPairError };
+	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
+};
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
@@ -867,7 +935,6 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 
-
 const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 	// A deploy without the input `version` undoes an unfinished downgrade, which leaves marker files on the
 	// hosts. Its target is then the version of the members that were not downgraded yet.
@@ -935,20 +1002,6 @@ const retryAtCurrentAddress = async (member, site, { host, results }) => {
 		return {};
 	const retried = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
 	return { member: { ...member, clientUrl }, results: retried };
-};
-const observeExitReason = async (site, { service, process, deletedOpenFile, raftSnapshot, }) => {
-	// Without a process, `deletedOpenFile` is a database file that is missing although the WAL exists. Until
-	// its first raft snapshot, etcd rebuilds such a database (`isRewritable`) from the WAL.
-	if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
-		return { damaged: `${deletedOpenFile.path} is missing` };
-	const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
-	if (process !== undefined || !hasExited)
-		return {};
-	const { fatalMessage } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
-	const keyPairError = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
-	if (keyPairError !== '')
-		return { keyPairError };
-	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 const observeServedCertificate = async (site, { address, clientUrl }) => {
 	try {
@@ -1054,7 +1107,7 @@ const observeHost = async (desired, member, sites, adopted) => {
 			: await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
 		...(await retryAtCurrentAddress(member, site, facts)),
 	};
-	return { ...entry, results: await resultsAfterElection(entry) };
+	return betweenRestarts(site, { ...entry, results: await resultsAfterElection(entry) });
 };
 const isActive = ({ host }) => host.service.activeState === 'active';
 const servedCertificate = async (entry) => {
@@ -1395,9 +1448,9 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */   SM: function() { return /* binding */ adoptedChange; },
 /* harmony export */   pD: function() { return /* binding */ describeNewRelease; },
 /* harmony export */   q0: function() { return /* binding */ describeNewDropIn; },
+/* harmony export */   z1: function() { return /* binding */ planDropIns; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
-/* unused harmony export planDropIns */
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -3443,9 +3496,9 @@ const limitRollout = (desired, observed, wanted, later) => {
 	const { stopAfter } = desired;
 	if (stopAfter === undefined || later.length > 0)
 		return { changes: wanted, rollout: undefined, findings: [], warnings: [] };
-	const updated = wanted.filter((change) => !needsChange(change));
+	const updated = wanted.filter((change) => !needsChange(desired, change));
 	const spared = updated.length === 0 ? observed.sparedMember : undefined;
-	const pending = inRolloutOrder(desired, wanted.filter(needsChange), spared);
+	const pending = inRolloutOrder(desired, wanted.filter((change) => !updated.includes(change)), spared);
 	// Members that join later in the run count toward `stop-after`, so it can exceed the current members.
 	const limit = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1);
 	const heldBack = pending.slice(Math.max(0, limit - updated.length));
@@ -3459,9 +3512,12 @@ const limitRollout = (desired, observed, wanted, later) => {
 };
 const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
-const needsChange = (change) => change.restartCauses.has('release') ||
-	change.restartCauses.has('unit') ||
-	(change.restartCauses.size > 0 && !isStopped(change));
+const needsChange = ({ release }, change) => {
+	const { restartCauses, version, down } = change;
+	if (restartCauses.has('release'))
+		return down || version !== release.version;
+	return restartCauses.has('unit') || (restartCauses.size > 0 && !isStopped(change));
+};
 const inRolloutOrder = ({ release, etcd }, pending, spared) => {
 	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	const missingFlags = ({ host }) => {
@@ -7062,6 +7118,7 @@ const PART_OF_FIELD = {
 	cancelRestore: 'every',
 	allowDowngrade: 'every',
 	stopAfter: 'every',
+	restartsOnlyCrashed: 'every',
 	allowV2Loss: 'every',
 	maxFsyncMs: 'every',
 	maxSnapshotAgeMs: 'every',
@@ -7745,8 +7802,8 @@ const defragQuorumPlan = (voters) => {
 	return { voters, quorum, tolerance, note: `${(0,src_text/* count */.U9)(voters, 'voter')}, ${note}` };
 };
 
-// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
-var stopped = __webpack_require__(1666);
+// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts + 1 modules
+var stopped = __webpack_require__(44969);
 // EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
 // EXTERNAL MODULE: ./src/plan/checks/frozen.ts
@@ -7942,8 +7999,11 @@ const summariseRestart = (desired, observed, turns, stages) => {
 		const share = `${turns.length} of ${(0,src_text/* count */.U9)(members.length, reboot ? 'host' : 'member')}`;
 		return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${clusterName}, one at a time${unknownClause}`;
 	}
+	const noNeed = reboot
+		? `no host of ${clusterName} needs a reboot`
+		: `no member of ${clusterName} has a crash to accept`;
 	return stages.length === 0
-		? `nothing to change: no host of ${clusterName} needs a reboot${unknownClause}`
+		? `nothing to change: ${noNeed}${unknownClause}`
 		: `finish ${(0,stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${clusterName}: no member is left${unknownClause}`;
 };
 const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }) => {
@@ -8028,7 +8088,7 @@ const planFirstRollback = (desired, observed, now) => {
 	const changes = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
 	const [first, ...others] = changes;
 	// Only its binary and unit change now. Everything else waits until all members are up.
-	const causes = [...first.restartCauses].filter(([cause]) => cause === 'release' || cause === 'unit');
+	const causes = [...first.restartCauses].filter(([cause]) => ['release', 'unit', 'process'].includes(cause));
 	const noOtherWork = { renewalReasons: [], fileFixReasons: [], toolInstallReasons: [] };
 	const change = { ...first, ...noOtherWork, restartCauses: new Map(causes) };
 	const { name } = change.member;
@@ -12175,7 +12235,7 @@ const howToRebuild = (member, survivors, observed) => {
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19018);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
-/* harmony import */ var _stopped_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(1666);
+/* harmony import */ var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76668);
 
 
 
@@ -12193,7 +12253,7 @@ const stoppedMembersToMove = (desired, observed) => {
 	if (survivors === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDataForQuorum */ .dd)(survivors))
 		return [];
 	// A member that must not start at its old address must not start at a new one either.
-	if ((0,_stopped_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .pP)(survivors, observed).length > 0)
+	if ((0,_unsafe_start_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .p)(survivors, observed).length > 0)
 		return [];
 	if (desired.etcd.clusterState === 'new')
 		return [];
@@ -12246,61 +12306,406 @@ const planStartAtNewAddress = (requested, observed, now) => {
 
 /***/ }),
 
-/***/ 1666:
+/***/ 44969:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  gC: function() { return /* binding */ planStart; },
+  nK: function() { return /* binding */ quorumShortfall; },
+  EP: function() { return /* binding */ startedByDeploy; },
+  dF: function() { return /* binding */ withAdviceToDeploy; }
+});
+
+// UNUSED EXPORTS: startFindings
+
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var cluster_observed = __webpack_require__(96556);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
+var alarms = __webpack_require__(86439);
+// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
+var authentication = __webpack_require__(16905);
+// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
+var checks = __webpack_require__(80575);
+// EXTERNAL MODULE: ./src/plan/checks/identity.ts
+var identity = __webpack_require__(61591);
+// EXTERNAL MODULE: ./src/plan/checks/links.ts
+var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
+var surplus_members = __webpack_require__(76481);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/members/adopted.ts
+var adopted = __webpack_require__(47712);
+// EXTERNAL MODULE: ./src/plan/members/membership-change.ts
+var membership_change = __webpack_require__(93956);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts
+var other_etcds = __webpack_require__(70640);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
+var other_services = __webpack_require__(81771);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
+var planned_work = __webpack_require__(32459);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(27191);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var state_hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/survivors.ts
+var state_survivors = __webpack_require__(19018);
+// EXTERNAL MODULE: ./src/cluster/next-start.ts
+var next_start = __webpack_require__(65304);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
+var check_flag = __webpack_require__(78766);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
+var differences = __webpack_require__(52851);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var state_adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+;// CONCATENATED MODULE: ./src/plan/recovery/start-release.ts
+
+
+
+
+
+
+
+
+
+
+const whyNeedsOtherRelease = ({ release }, observed, host) => {
+	if (host.process !== undefined || host.damaged !== undefined)
+		return undefined;
+	const { next, cluster } = (0,versions/* releasesOf */.w0)(observed, host);
+	if (!(0,next_start/* canReadData */.$h)(next, cluster))
+		return `cannot read the data of ${(0,cluster_version/* minorOf */.Hs)(cluster)}`;
+	// A package has upgraded the last member of the older minor version.
+	const completesUpgrade = cluster !== '' &&
+		next !== '' &&
+		(0,versions/* currentVersionsOf */.u7)(observed).every((one) => (0,cluster_version/* compareMinors */.I2)(one, cluster) > 0);
+	return completesUpgrade && (0,cluster_version/* minorOf */.Hs)(release.version) === (0,cluster_version/* minorOf */.Hs)(cluster)
+		? `would complete the upgrade from ${(0,cluster_version/* minorOf */.Hs)(cluster)}`
+		: undefined;
+};
+const chooseRelease = ({ release }, observed) => {
+	const minor = (0,cluster_version/* minorOf */.Hs)((0,versions/* clusterVersionOf */.ut)(observed));
+	const installed = observed.hosts.flatMap(({ releaseInBinDir }) => releaseInBinDir ?? []);
+	const choices = [(0,versions/* currentVersionsOf */.u7)(observed), [release.version], installed].map((versions) => (0,cluster_version/* lowestVersion */.fN)(versions.filter((version) => (0,cluster_version/* minorOf */.Hs)(version) === minor)));
+	return choices.find((version) => version !== '') ?? '';
+};
+const planReleaseForStart = (desired, observed, member) => {
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const why = whyNeedsOtherRelease(desired, observed, host);
+	if (why === undefined)
+		return undefined;
+	const { next: installed, cluster } = (0,versions/* releasesOf */.w0)(observed, host);
+	const problem = `would start as etcd ${installed}, which ${why}`;
+	const version = chooseRelease(desired, observed);
+	if (version === '')
+		return { findings: [unknownReleaseFinding(problem, (0,cluster_version/* minorOf */.Hs)(cluster))] };
+	const item = { member: member.name, version, reason: `it ${problem}, so it gets ${version}` };
+	if (!(0,state_adopted/* isAdopted */.YP)(host)) {
+		const unit = { member: member.name, text: host.service.unit?.text ?? '' };
+		const findings = unknownUnitFlagFindings(host, version);
+		return findings.length > 0 ? { findings } : { work: { item, unit, files: [] }, findings };
+	}
+	const target = {
+		...(0,cluster_desired/* desiredFor */.ER)(desired, member),
+		layout: host.adopted.layout,
+		release: { ...desired.release, version },
+	};
+	const { files, flags, findings } = (0,differences/* planDropIns */.z1)(target, member, host, installed, cluster).requested;
+	if (findings.length > 0)
+		return { findings };
+	// An existing drop-in may start the release in `bin-dir` already.
+	const { dropIn = '', config } = files ?? {};
+	const work = {
+		item: { ...item, ...(files && { unit: true }) },
+		unit: { member: member.name, text: dropIn, config, flags },
+		files: files ? (0,differences/* dropInFileChanges */.Qk)(host, dropIn, config) : [],
+	};
+	return { work, findings };
+};
+const unknownReleaseFinding = (problem, minor) => {
+	const version = upgrade_rules/* BEST_PATCH */.Gd[minor];
+	return {
+		kind: 'release-unreachable',
+		problem,
+		next: `first deploy with version set to the ${minor} release that it last ran${version ? `, or to ${version}` : ''}`,
+		...(version && { advice: { set: { version }, isFirst: true } }),
+	};
+};
+const unknownUnitFlagFindings = (host, version) => ((0,settings/* unitSettings */.Ys)(host)?.all ?? []).flatMap(({ name, value = '', from }) => {
+	const why = from === 'flag' ? (0,check_flag/* whyFlagUnknown */.RD)(version, { name, value }) : undefined;
+	if (why === undefined)
+		return [];
+	const problem = `needs etcd ${version} to read its data, but --${name} in its unit ${why}`;
+	return { kind: 'flag-unknown-to-release', problem, next: 'remove that flag there, and run again' };
+});
+
+// EXTERNAL MODULE: ./src/plan/recovery/unsafe-start.ts
+var unsafe_start = __webpack_require__(76668);
+;// CONCATENATED MODULE: ./src/plan/recovery/stopped.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const startFindings = (requested, observed, member, host) => {
+	const desired = withPresentLayout(requested, host);
+	// Without a unit, the data that was found may be that of another service.
+	const conflicts = host.service.loadState === 'not-found' ? (0,other_services/* otherServiceFindings */.Q)(desired, member, host) : [];
+	const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host);
+	if (blockers.length > 0)
+		return blockers;
+	const release = planReleaseForStart(requested, observed, member);
+	return [
+		...(host.adopted
+			? incompleteDataFindings(desired, host)
+			: (0,identity/* memberIdentityFindings */.Bp)(desired, member, host, /* isListKnown */ true)),
+		...(release?.findings ?? []),
+		...(0,checks/* checkHost */.RC)({
+			desired,
+			observed,
+			host,
+			tasks: new Set(['start', ...(0,plan_findings/* when */.z)(release !== undefined, 'install')]),
+		}),
+	];
+};
+const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
+const incompleteDataFindings = ({ layout }, { dataIdentity, dataDir }) => (0,plan_findings/* when */.z)(dataIdentity === undefined || dataDir.empty, {
+	kind: 'data-missing',
+	problem: `holds no member data in ${layout.dataDir}`,
+	next: 'bring its disk back (is it mounted?)',
+});
+const unlistedVoterFindings = (desired, observed, { votersWithData }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
+	? []
+	: (votersWithData[0]?.members ?? [])
+		.filter((row) => !row.isLearner &&
+		!(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member/* hasPeerAddress */.l0)(row, peerUrl)))
+		.map((row) => (0,surplus_members/* surplusMemberFinding */.wJ)(desired, observed, row));
+const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
+	...(0,plan_findings/* when */.z)(service.loadState === 'not-found', {
+		kind: 'unit-missing',
+		problem: `has no ${(0,paths/* unitName */.Cq)(layout)}, so nothing there can start its member`,
+		next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`,
+	}),
+	...(0,plan_findings/* when */.z)(binaries.etcd === undefined, {
+		kind: 'binary-missing',
+		problem: `has no ${(0,paths/* toolPath */.Ou)(layout, 'etcd')}`,
+		next: 'install the release that its member last ran',
+	}),
+];
+const planStart = (desired, observed, now) => {
+	const decision = decideStart(desired, observed, now);
+	if (decision?.kind !== 'start')
+		return decision?.plan;
+	const { clusterId, members, reason } = decision;
+	const releases = members.map((member) => planReleaseForStart(desired, observed, member)?.work);
+	const stopped = members.map(({ name }, index) => releases[index]?.item ?? { member: name, reason });
+	const files = releases.flatMap((work) => work?.files ?? []);
+	const warnings = (0,alarms/* alarmsAfterRepair */.A)(observed.cluster);
+	return {
+		kind: 'ready',
+		clusterId,
+		units: releases.flatMap((work) => work?.unit ?? []),
+		...(files.length > 0 && { files }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, stopped, skipsVerify: true }),
+		summary: `start ${(0,src_text/* count */.U9)(members.length, 'stopped member')} of ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}`,
+		shortSummary: `start ${(0,src_text/* count */.U9)(members.length, 'stopped member')}`,
+		...(warnings.length > 0 && { warnings }),
+	};
+};
+const withAdviceToDeploy = (plan, desired, observed, now) => {
+	if (plan.kind !== 'blocked')
+		return plan;
+	const names = startedByDeploy(desired, observed, now);
+	const wouldBeStarted = ({ about, down }) => down === true && about.kind === 'members' && about.names.every((name) => names.includes(name));
+	return {
+		...plan,
+		findings: plan.findings.map((finding) => wouldBeStarted(finding)
+			? { ...finding, next: 'the deploy operation starts it with its data', advice: plan_plan/* DEPLOY_FIRST_ADVICE */.kN }
+			: finding),
+	};
+};
+const startedByDeploy = (desired, observed, now) => {
+	// A deploy needs every host in hosts.
+	const isObserved = ({ name }) => observed.hosts.some(({ member }) => member === name);
+	if (!(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).every(isObserved))
+		return [];
+	const decision = decideStart(desired, observed, now);
+	if (decision?.kind === 'blocked')
+		return [];
+	const candidates = blocksRestarts(desired, observed) ? [] : desired.members;
+	return (decision?.members ?? startableMembers(desired, observed, candidates, now)).map(({ name }) => name);
+};
+const decideStart = (desired, observed, now) => {
+	if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
+		return undefined;
+	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed); // Undefined if there is a quorum, or no readable data.
+	return survivors === undefined
+		? (decideStartBeforeReplacement(desired, observed, now) ??
+			decideStartWithoutRestart(desired, observed, now))
+		: decideStartWithoutQuorum(desired, observed, survivors, now);
+};
+const hasConflictingEtcd = (desired, observed) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,other_etcds/* runningOtherEtcds */.T1)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)).some(other_etcds/* conflictsWithMember */._r));
+const isStopped = ({ process }) => process === undefined;
+const quorumShortfall = (desired, observed, now) => {
+	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed);
+	if (survivors === undefined)
+		return undefined;
+	const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !isStopped(host));
+	return { quorum: survivors.quorum, waiting: waiting.length };
+};
+const usableVoters = (desired, observed, { votersWithData }, now) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
+	.map((member) => ({ member, host: (0,state_hosts/* hostOf */.w4)(observed, member) }))
+	.filter(({ member, host }) => {
+	const offlineData = votersWithData.find((entry) => entry.member === member.name);
+	// `votersWithData` always includes the host with the newest data, even if its member was removed.
+	const votes = offlineData !== undefined &&
+		(offlineData.members.length === 0 ||
+			offlineData.members.some(({ id }) => id === offlineData.of.memberId));
+	return votes && !(0,links/* hasUnusableCertificate */.pf)(host, observed.hosts, now);
+});
+const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
+	const isAnyStopped = survivors.votersWithData.some(({ member }) => observed.hosts.some((host) => host.member === member && isStopped(host)));
+	if (!(0,state_survivors/* hasDataForQuorum */.dd)(survivors) || !isAnyStopped)
+		return undefined;
+	const { clusterId, quorum } = survivors;
+	const unsafe = [
+		...(0,unsafe_start/* unsafeStartFindings */.p)(survivors, observed),
+		...unlistedVoterFindings(desired, observed, survivors),
+	];
+	if (unsafe.length > 0)
+		return { kind: 'blocked', plan: (0,blocked/* blocked */.Z5)(NOT_STARTED, { findings: unsafe }) };
+	const voters = usableVoters(desired, observed, survivors, now);
+	const waiting = voters.filter(({ host }) => !isStopped(host));
+	const stopped = voters
+		.filter(({ host }) => isStopped(host))
+		.map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }));
+	const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []));
+	if (waiting.length + members.length >= quorum) {
+		const reason = `stopped, with its data; the cluster has no quorum: ${quorum} of its members must run`;
+		return members.length === 0 ? undefined : { kind: 'start', clusterId, members, reason };
+	}
+	// New certificates may bring back the others.
+	if (waiting.length + stopped.length < quorum)
+		return undefined;
+	const findings = stopped.flatMap((entry) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(entry.member.name), entry.findings));
+	return { kind: 'blocked', plan: (0,blocked/* blocked */.Z5)(NOT_STARTED, { findings }) };
+};
+const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now';
+const decideStartBeforeReplacement = (desired, observed, now) => {
+	const { cluster, hosts } = observed;
+	const change = cluster && (0,membership_change/* membershipChange */.pA)(desired, observed);
+	if (change === undefined || change.findings.length > 0)
+		return undefined;
+	// A starting member could not connect to members whose certificates are rejected. Those are renewed first.
+	if (hosts.some((host) => !isStopped(host) && (0,links/* hasUnusableCertificate */.pf)(host, hosts, now)))
+		return undefined;
+	const { staying, joining, leaving } = change;
+	const hasLostMember = joining.some(({ replaces, addedId }) => replaces?.isListed === true || addedId !== undefined) ||
+		leaving.some(({ isListed, isServing }) => isListed && !isServing);
+	const members = startableMembers(desired, observed, staying, now);
+	const reason = 'stopped, with its data; others are replaced or removed only while it serves';
+	return hasLostMember && members.length > 0
+		? { kind: 'start', clusterId: cluster.clusterId, members, reason }
+		: undefined;
+};
+const blocksRestarts = (desired, observed) => (0,checks/* restartFindings */.Es)(desired, observed).length > 0;
+const decideStartWithoutRestart = (desired, observed, now) => {
+	const { cluster, hosts } = observed;
+	const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed); // It may yet be rolled back.
+	const spansSeveralClusters = cluster?.elsewhere !== undefined;
+	if (cluster === undefined || spansSeveralClusters || hasUnconfirmedChange)
+		return undefined;
+	const isBlocked = blocksRestarts(desired, observed);
+	const stopped = desired.members.filter((member) => {
+		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const isVoter = (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.isLearner === false;
+		return ((isBlocked ||
+			(host.adopted && host.service.activeState === 'inactive') ||
+			whyNeedsOtherRelease(desired, observed, host)) &&
+			isVoter &&
+			isStopped(host) &&
+			(0,adopted/* unverifiedMemberFindings */.uP)(observed, [member]).length === 0);
+	});
+	if (stopped.length === 0)
+		return undefined;
+	const mismatches = (0,membership_change/* membershipChange */.pA)(desired, observed)?.findings ?? (0,member_list/* membershipDifferences */.j6)(desired, cluster);
+	const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now);
+	const reason = 'stopped, with its data; it is started with its current configuration';
+	return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
+};
+const startableMembers = (desired, observed, members, now) => {
+	const mayBeCorrupt = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
+	if (observed.cluster === undefined || mayBeCorrupt || (0,authentication/* authenticationFindings */.NJ)(observed).length > 0)
+		return [];
+	return members.filter((member) => {
+		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		return (isStopped(host) &&
+			!(0,links/* hasUnusableCertificate */.pf)(host, observed.hosts, now) &&
+			(0,identity/* foreignDataFindings */.jJ)(desired, member, host, observed.cluster).length === 0 &&
+			startFindings(desired, observed, member, host).length === 0);
+	});
+};
+
+
+/***/ }),
+
+/***/ 76668:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EP: function() { return /* binding */ startedByDeploy; },
-/* harmony export */   dF: function() { return /* binding */ withAdviceToDeploy; },
-/* harmony export */   gC: function() { return /* binding */ planStart; },
-/* harmony export */   nK: function() { return /* binding */ quorumShortfall; },
-/* harmony export */   pP: function() { return /* binding */ unsafeStartFindings; }
+/* harmony export */   p: function() { return /* binding */ unsafeStartFindings; }
 /* harmony export */ });
-/* unused harmony export startFindings */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86439);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80575);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
-/* harmony import */ var _members_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47712);
-/* harmony import */ var _members_membership_change_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93956);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(70640);
-/* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81771);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(27191);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
-/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(19018);
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96556);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
 
 
 
@@ -12312,25 +12717,25 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 	return [
 		...otherClusters.map(({ member, of }) => ({
 			kind: 'data-of-other-cluster',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member),
-			problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(member),
+			problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterNamed */ .Q)(clusterId)}`,
 			next: 'leave its host out of hosts',
 		})),
 		...answeringOutsiders.map((name) => ({
 			kind: 'unlisted-member-answers',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(name),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(name),
 			problem: 'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
 			next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
 		})),
 		...unknownNames.map((name) => ({
 			kind: 'data-of-unstarted-member',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(name),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(name),
 			problem: 'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
 			next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
 		})),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(rivalNames.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(rivalNames.length > 0, {
 			kind: 'split-cluster',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...rivalNames),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(...rivalNames),
 			problem: `could serve without ${survivors.votersWithData.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
 			next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
 		}),
@@ -12361,195 +12766,9 @@ const membersOfRivalQuorum = ({ votersWithData, clusterId }, offlineData) => {
 		.filter((entry) => {
 		const voters = voterIds(entry).split(',');
 		const agreeing = dropped.filter((other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId));
-		return voters.includes(entry.of.memberId) && agreeing.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .quorumOf */ .NI)(voters.length);
+		return voters.includes(entry.of.memberId) && agreeing.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .quorumOf */ .NI)(voters.length);
 	})
 		.map(({ member }) => member);
-};
-const startFindings = (requested, observed, member, host) => {
-	const desired = withPresentLayout(requested, host);
-	// Without a unit, the data that was found may be that of another service.
-	const conflicts = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
-	const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host);
-	return blockers.length > 0
-		? blockers
-		: [
-			...(host.adopted
-				? incompleteDataFindings(desired, host)
-				: (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, /* isListKnown */ true)),
-			...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['start']) }),
-		];
-};
-const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
-const incompleteDataFindings = ({ layout }, { dataIdentity, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dataIdentity === undefined || dataDir.empty, {
-	kind: 'data-missing',
-	problem: `holds no member data in ${layout.dataDir}`,
-	next: 'bring its disk back (is it mounted?)',
-});
-const unlistedVoterFindings = (desired, observed, { votersWithData }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
-	? []
-	: (votersWithData[0]?.members ?? [])
-		.filter((row) => !row.isLearner &&
-		!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .hasPeerAddress */ .l0)(row, peerUrl)))
-		.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, row));
-const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(service.loadState === 'not-found', {
-		kind: 'unit-missing',
-		problem: `has no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)}, so nothing there can start its member`,
-		next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
-	}),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(binaries.etcd === undefined, {
-		kind: 'binary-missing',
-		problem: `has no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd')}`,
-		next: 'install the release that its member last ran',
-	}),
-];
-const planStart = (desired, observed, now) => {
-	const decision = decideStart(desired, observed, now);
-	if (decision?.kind !== 'start')
-		return decision?.plan;
-	const { clusterId, members, reason } = decision;
-	const stopped = members.map(({ name }) => ({ member: name, reason }));
-	const warnings = (0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__/* .alarmsAfterRepair */ .A)(observed.cluster);
-	return {
-		kind: 'ready',
-		clusterId,
-		units: [], // No systemd unit is rewritten.
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerify: true }),
-		summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
-		shortSummary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
-		...(warnings.length > 0 && { warnings }),
-	};
-};
-const withAdviceToDeploy = (plan, desired, observed, now) => {
-	if (plan.kind !== 'blocked')
-		return plan;
-	const names = startedByDeploy(desired, observed, now);
-	const wouldBeStarted = ({ about, down }) => down === true && about.kind === 'members' && about.names.every((name) => names.includes(name));
-	return {
-		...plan,
-		findings: plan.findings.map((finding) => wouldBeStarted(finding)
-			? { ...finding, next: 'the deploy operation starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_13__/* .DEPLOY_FIRST_ADVICE */ .kN }
-			: finding),
-	};
-};
-const startedByDeploy = (desired, observed, now) => {
-	// A deploy needs every host in hosts.
-	const isObserved = ({ name }) => observed.hosts.some(({ member }) => member === name);
-	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).every(isObserved))
-		return [];
-	const decision = decideStart(desired, observed, now);
-	if (decision?.kind === 'blocked')
-		return [];
-	const candidates = blocksRestarts(desired, observed) ? [] : desired.members;
-	return (decision?.members ?? startableMembers(desired, observed, candidates, now)).map(({ name }) => name);
-};
-const decideStart = (desired, observed, now) => {
-	if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
-		return undefined;
-	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed); // Undefined if there is a quorum, or no readable data.
-	return survivors === undefined
-		? (decideStartBeforeReplacement(desired, observed, now) ??
-			decideStartWithoutRestart(desired, observed, now))
-		: decideStartWithoutQuorum(desired, observed, survivors, now);
-};
-const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
-const isStopped = ({ process }) => process === undefined;
-const quorumShortfall = (desired, observed, now) => {
-	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
-	if (survivors === undefined)
-		return undefined;
-	const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !isStopped(host));
-	return { quorum: survivors.quorum, waiting: waiting.length };
-};
-const usableVoters = (desired, observed, { votersWithData }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
-	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member) }))
-	.filter(({ member, host }) => {
-	const offlineData = votersWithData.find((entry) => entry.member === member.name);
-	// `votersWithData` always includes the host with the newest data, even if its member was removed.
-	const votes = offlineData !== undefined &&
-		(offlineData.members.length === 0 ||
-			offlineData.members.some(({ id }) => id === offlineData.of.memberId));
-	return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now);
-});
-const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
-	const isAnyStopped = survivors.votersWithData.some(({ member }) => observed.hosts.some((host) => host.member === member && isStopped(host)));
-	if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(survivors) || !isAnyStopped)
-		return undefined;
-	const { clusterId, quorum } = survivors;
-	const unsafe = [
-		...unsafeStartFindings(survivors, observed),
-		...unlistedVoterFindings(desired, observed, survivors),
-	];
-	if (unsafe.length > 0)
-		return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings: unsafe }) };
-	const voters = usableVoters(desired, observed, survivors, now);
-	const waiting = voters.filter(({ host }) => !isStopped(host));
-	const stopped = voters
-		.filter(({ host }) => isStopped(host))
-		.map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }));
-	const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []));
-	if (waiting.length + members.length >= quorum) {
-		const reason = `stopped, with its data; the cluster has no quorum: ${quorum} of its members must run`;
-		return members.length === 0 ? undefined : { kind: 'start', clusterId, members, reason };
-	}
-	// New certificates may bring back the others.
-	if (waiting.length + stopped.length < quorum)
-		return undefined;
-	const findings = stopped.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(entry.member.name), entry.findings));
-	return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings }) };
-};
-const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now';
-const decideStartBeforeReplacement = (desired, observed, now) => {
-	const { cluster, hosts } = observed;
-	const change = cluster && (0,_members_membership_change_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed);
-	if (change === undefined || change.findings.length > 0)
-		return undefined;
-	// A starting member could not connect to members whose certificates are rejected. Those are renewed first.
-	if (hosts.some((host) => !isStopped(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnusableCertificate */ .pf)(host, hosts, now)))
-		return undefined;
-	const { staying, joining, leaving } = change;
-	const hasLostMember = joining.some(({ replaces, addedId }) => replaces?.isListed === true || addedId !== undefined) ||
-		leaving.some(({ isListed, isServing }) => isListed && !isServing);
-	const members = startableMembers(desired, observed, staying, now);
-	const reason = 'stopped, with its data; others are replaced or removed only while it serves';
-	return hasLostMember && members.length > 0
-		? { kind: 'start', clusterId: cluster.clusterId, members, reason }
-		: undefined;
-};
-const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .restartFindings */ .Es)(desired, observed).length > 0;
-const decideStartWithoutRestart = (desired, observed, now) => {
-	const { cluster, hosts } = observed;
-	const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed); // It may yet be rolled back.
-	const spansSeveralClusters = cluster?.elsewhere !== undefined;
-	if (cluster === undefined || spansSeveralClusters || hasUnconfirmedChange)
-		return undefined;
-	const isBlocked = blocksRestarts(desired, observed);
-	const stopped = desired.members.filter((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
-		const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === false;
-		return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
-			isVoter &&
-			isStopped(host) &&
-			(0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .unverifiedMemberFindings */ .uP)(observed, [member]).length === 0);
-	});
-	if (stopped.length === 0)
-		return undefined;
-	const mismatches = (0,_members_membership_change_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed)?.findings ?? (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .membershipDifferences */ .j6)(desired, cluster);
-	const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now);
-	const reason = 'stopped, with its data; it is started with its current configuration';
-	return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
-};
-const startableMembers = (desired, observed, members, now) => {
-	const mayBeCorrupt = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
-	if (observed.cluster === undefined || mayBeCorrupt || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationFindings */ .NJ)(observed).length > 0)
-		return [];
-	return members.filter((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
-		return (isStopped(host) &&
-			!(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now) &&
-			(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
-			startFindings(desired, observed, member, host).length === 0);
-	});
 };
 
 
@@ -12567,7 +12786,11 @@ const startableMembers = (desired, observed, members, now) => {
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
 /* harmony import */ var _staged_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21745);
+
+
 
 
 
@@ -12606,8 +12829,8 @@ const asUpgradedMember = (history, plan, observed) => {
 	const previous = upgrade && versionBeforeUpgrade(upgrade);
 	if (upgrade && previous !== undefined) {
 		// A crashed member that was replaced with the old version may be upgraded again, if `stop-after` spares
-		// all others.
-		const upgradesNoOther = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersRestartedFor */ .vz)(stages, 'release').every((name) => name === member);
+		// all others. But a scheduled deploy must not undo somebody's rollback.
+		const upgradesNoOther = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWithNewVersion */ .ep)(plan).every((name) => name === member && !history.isUndone);
 		if (rollout && upgradesNoOther)
 			return undefined;
 		if (version === upgrade.to)
@@ -12655,12 +12878,19 @@ const crashFindings = ({ history, change, rollBack }, plan, observed) => {
 		return [{ kind: 'crashes-unknown', about, problem: readError, next: 'run again once its host responds' }];
 	if (crashes === 0)
 		return [];
-	const problem = `etcd ${version} has crashed since ${change}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`;
+	const what = history.isUndone
+		? `etcd has crashed since the upgrade to ${version}, which was undone on its host`
+		: `etcd ${version} has crashed since ${change}`;
+	const problem = `${what}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`;
 	return [{ kind: 'crashed-since-change', about, problem, ...crashRemedy(member, rollBack, plan, observed) }];
 };
 const crashRemedy = (member, rollBack, plan, observed) => {
 	const next = (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, rollBack);
-	if (!isAnyStatusMissing(observed))
+	const whyUnsafe = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .whyStartIsUnsafe */ .fR)(observed, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name: member }));
+	const first = isAnyStatusMissing(observed)
+		? 'start the members that are down'
+		: whyUnsafe && `repair ${member}, which ${whyUnsafe}`;
+	if (first === undefined)
 		return { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR };
 	if (plan.completesUpgrade?.removed.length)
 		return {
@@ -12668,8 +12898,8 @@ const crashRemedy = (member, rollBack, plan, observed) => {
 			advice: { set: { 'stop-after': '' }, asBefore: ['version'], isFirst: true },
 		};
 	return {
-		next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
-		advice: { set: { 'stop-after': '1' }, isFirst: true },
+		next: `first deploy with stop-after 0 to ${first}; ${next}`,
+		advice: { set: { 'stop-after': '0' }, isFirst: true },
 	};
 };
 const versionBeforeUpgrade = ({ from, to }) => {
@@ -12692,6 +12922,7 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony export */   _L: function() { return /* binding */ changesToRecord; },
 /* harmony export */   _c: function() { return /* binding */ membersWithNewUnit; },
 /* harmony export */   dZ: function() { return /* binding */ followsUnrecordedEnd; },
+/* harmony export */   ep: function() { return /* binding */ membersWithNewVersion; },
 /* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
 /* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
 /* harmony export */ });
@@ -12716,6 +12947,9 @@ const membersWithNewUnit = (stages) => [
 	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'relocate'),
 ];
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
+const membersWithNewVersion = ({ stages, rollout, upgrade }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'roll').filter((name) => membersRestartedFor(stages, 'release').includes(name) ||
+	(!rollout?.remaining.includes(name) &&
+		upgrade?.from.some(({ member, version }) => member === name && version !== upgrade.to)));
 const isStaged = ({ state }) => state === 'staged';
 const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
 	const notReached = histories.filter((history) => next.includes(history.member) && !isStaged(history));
@@ -12763,7 +12997,7 @@ const followsUnrecordedEnd = ({ stages, rollout }, observed, requested) => {
 		!members.some((member) => hasFlagThatOthersLack(observed, member, members, requested)));
 };
 const changesToRecord = (plan, observed, member) => {
-	if (membersRestartedFor(plan.stages, 'release').includes(member))
+	if (membersWithNewVersion(plan).includes(member))
 		return ['version'];
 	if (!membersRestartedFor(plan.stages, 'unit').includes(member))
 		return [];
@@ -16312,8 +16546,8 @@ var cluster_desired = __webpack_require__(90672);
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/host/facts.ts
 var facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/observe/observe.ts + 7 modules
-var observe = __webpack_require__(80730);
+// EXTERNAL MODULE: ./src/observe/observe.ts + 8 modules
+var observe = __webpack_require__(77106);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
@@ -16590,4 +16824,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');

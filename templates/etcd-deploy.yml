@@ -309,7 +309,8 @@ spec:
       description: "Rolls a change out in stages: a number of members, or `all-but-one`. `deploy` succeeds once that many
         members have the requested version and settings, and restarts no others. The number is a total, so repeating a
         run changes nothing, and a lower number undoes nothing. A `deploy` or `restore` that would complete a minor
-        upgrade in spite of the limit is refused. By default, all members are changed."
+        upgrade in spite of the limit is refused. By default, all members are changed. For `restart`, only the value
+        `crashed` has an effect: it restarts just the members whose crash holds up a rollout, which accepts that crash."
       default: ""
     max-write-gap:
       description: Stops a rolling restart before the next member if writes were interrupted for longer than this, for example

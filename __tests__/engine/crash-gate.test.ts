@@ -56,7 +56,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
     const { crash, after, go } = rolling('3.5.30')
     const { message } = await failureOf(go(after('after etcd-2', crash)))
     expect(message).toMatchInlineSnapshot(
-      `"etcd-3 was not touched: etcd on etcd-2 has crashed since its upgrade; updated and confirmed: etcd-2; not touched: etcd-1, etcd-3; find the cause in the journal of etcd-2; then either roll back by setting version to 3.5.16 and removing stop-after, or accept the crash with the restart operation, which restarts every member, and deploy again."`,
+      `"etcd-3 was not touched: etcd on etcd-2 has crashed since its upgrade; updated and confirmed: etcd-2; not touched: etcd-1, etcd-3; find the cause in the journal of etcd-2; then either roll back by setting version to 3.5.16 and removing stop-after, or accept the crash by running restart with stop-after: crashed."`,
     )
   })
 

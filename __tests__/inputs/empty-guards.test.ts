@@ -130,6 +130,7 @@ it.each<readonly [string, Texts]>([
   ['the operation has no plan', { operation: 'health', 'expect-plan': '' }],
   ['a backup deletes only what every backup does', { operation: 'backup', 'expect-plan': '' }],
   ['no snapshot is downloaded', { operation: 'backup', 'snapshot-encrypt-to': '' }],
+  ['the run restarts every member anyway', { operation: 'restart', 'stop-after': '' }],
   ['the run restores nothing', { 'restore-keys': '' }],
   ['the operation creates no cluster', { operation: 'health', 'cluster-state': '', 'stop-after': '' }],
   ['the checksums of the release are built in', { version: '3.6.15', 'archive-sha256': '' }],

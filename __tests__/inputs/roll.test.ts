@@ -44,6 +44,17 @@ describe('reading the rolling change and snapshot inputs', () => {
       expect(readWith({ ...deploy, operation, 'stop-after': text }).desired.stopAfter).toBe(value)
   })
 
+  it.each([
+    ['crashed', true],
+    ['1', undefined],
+    ['all-but-one', undefined],
+  ])('reads stop-after "%s" for restart and its plan', (text, value) => {
+    for (const operation of ['restart', 'plan-restart']) {
+      const { desired } = readWith({ ...deploy, operation, 'stop-after': text })
+      expect([desired.restartsOnlyCrashed, desired.stopAfter]).toEqual([value, undefined])
+    }
+  })
+
   it('reads explicit values', () => {
     const digest = 'AB'.repeat(32)
     const { roll, snapshot, expectPlan } = readWith({
@@ -91,6 +102,16 @@ describe('reading the rolling change and snapshot inputs', () => {
       'a negative stop-after',
       { 'stop-after': '-1' },
       'stop-after "-1" is neither a number of members nor all-but-one',
+    ],
+    [
+      'the stop-after of a restart in a deploy',
+      { 'stop-after': 'crashed' },
+      'is only for the restart operation',
+    ],
+    [
+      'a misspelled stop-after of a restart',
+      { operation: 'restart', 'stop-after': 'crashd' },
+      'did you mean',
     ],
     ['stop-after as a percentage', { 'stop-after': '50%' }, 'stop-after "50%" is neither'],
     ['a misspelled stop-after', { 'stop-after': 'all-but-on' }, 'did you mean'],

@@ -44,6 +44,14 @@ describe('the observed cluster version', () => {
     expect(await observeClusterVersion(hosts.slice(1), WITH_SILENT_MEMBER, [])).toBe('3.5.0')
   })
 
+  it('is read from a database if a stopped member would start another minor version', async () => {
+    const hosts = w.members.map((member) => ({ ...hostWith('3.5.0'), member, host: w.runningHost(member) }))
+    const host = { ...hosts[0]!.host, binaries: { etcd: { sha256: '', version: '3.4.23' } } }
+    expect(await observeClusterVersion(hosts.with(0, { ...hosts[0]!, host }), WITH_SILENT_MEMBER, [])).toBe(
+      '3.5.0',
+    )
+  })
+
   it('is unknown while it is 3.0', async () => {
     const metrics = [{ peers: [], clusterVersion: '3.0.0' }]
     expect(await observeClusterVersion([hostWith('3.0.0')], WITH_SILENT_MEMBER, metrics)).toBeUndefined()

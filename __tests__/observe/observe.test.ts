@@ -5,12 +5,8 @@ import { describe, expect, it } from 'vitest'
 import type { ClusterObserved } from '../../src/cluster/observed.js'
 import type { Site } from '../../src/host/site.js'
 import type { ObservedMember } from '../../src/observe/links.js'
-import {
-  observeUpgrade,
-  retryAtCurrentAddress,
-  observeExitReason,
-  observeServedCertificate,
-} from '../../src/observe/observe.js'
+import { observeExitReason } from '../../src/observe/crash-loop.js'
+import { observeUpgrade, retryAtCurrentAddress, observeServedCertificate } from '../../src/observe/observe.js'
 import { type CommandResult, OpenFailure } from '../../src/ssh/host-session.js'
 import { siteOf } from '../host/site.js'
 import { memberAt } from '../pki/members.js'

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
+import { ACCEPT_CRASH } from '../../src/cluster/roll/history.js'
 import type { AdvisedRun } from '../../src/failure.js'
 import { collectInputTexts } from '../../src/inputs/source.js'
 import { makeRedactor } from '../../src/report/redact.js'
@@ -27,6 +28,8 @@ it.each<[string, AdvisedRun, string | undefined]>([
   ['deploy prod --tls on', { set: { tls: '', layout: '' } }, 'deploy prod --layout='],
   ['deploy prod', { set: { 'stop-after': '' } }, 'deploy prod --stop-after none'],
   ['health prod --version 3.6.1 --fail-on warning --ssh-user me', DEPLOY, 'deploy prod --ssh-user me'],
+  ['plan prod --stop-after 2', ACCEPT_CRASH, 'restart prod --stop-after crashed'],
+  ['restart prod --stop-after crashed', DEPLOY, 'deploy prod'],
   ['health prod --health-timeout 5s', DEPLOY, 'deploy prod'],
   [
     'health prod --ssh-user monitor --ssh-private-key @monitor.key',

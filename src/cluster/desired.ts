@@ -328,6 +328,8 @@ export interface Desired extends OperationAndMode {
   readonly allowDowngrade?: true
   /** The total number of members that a deploy brings to the requested version and settings; absent: all. */
   readonly stopAfter?: number | 'all-but-one'
+  /** `restart` leaves out the members that have no crash to accept. */
+  readonly restartsOnlyCrashed?: true
   /** A deploy may put the old cluster back after a restore that was interrupted before its commit. */
   readonly cancelRestore?: true
   /** A backup deletes data that was set aside longer ago, milliseconds; absent: it deletes none. */

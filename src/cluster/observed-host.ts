@@ -104,6 +104,8 @@ export interface HostObserved extends HostHistory {
     readonly etcdctl?: BinaryFact
     readonly etcdutl?: BinaryFact
   }
+  /** The release that a run has installed for an adopted member. Only our drop-in starts it. */
+  readonly releaseInBinDir?: string
   /** etcd's TLS files, by role. */
   readonly files: Readonly<Record<FileRole, FileAtPath | undefined>>
   /** The paths of the API server's and the kubelet's certificates in `ca-dir`; absent if it has none. */

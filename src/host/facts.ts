@@ -41,6 +41,8 @@ export interface FactsReply {
   readonly host: HostObserved
   /** Results of `commands`, in order; empty if the service is not active. */
   readonly results: readonly CommandResult[]
+  /** The time since the start of the member's process; absent if none runs. */
+  readonly processAgeMs?: number | undefined
   readonly checksumChanges: ChecksumChanges
   /** The first bytes of the member's WAL; empty if there is none. */
   readonly walHead: Buffer
@@ -91,9 +93,12 @@ export const readFacts = async (
   const host = parseFacts({ member: site.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout })
   // Without a complete search, a host without data would look blank and might get a second etcd.
   if (host.unsearched && !host.hasMemberData) throw incompleteSearchFailure(site, host.unsearched)
+  const rowsOf = rowsByKey(stdout)
+  const [startSeconds] = rowsOf('born').map(([seconds]) => Number(seconds))
   return {
-    host: { ...host, ...parseForeignEntries(rowsByKey(stdout)) },
+    host: { ...host, ...parseForeignEntries(rowsOf) },
     results: batchResults(site, commands, batchRows(stdout)),
+    processAgeMs: startSeconds && trip.receivedMs + host.clockSkewMs - startSeconds * 1000,
     checksumChanges: extractChecksumChanges(stdout),
     walHead: extractWalHead(stdout),
     raftSnapshot: extractRaftSnapshot(stdout),

@@ -86,7 +86,7 @@ export const parseMemberHistory = (
   const auditEntries = memberAuditEntries(entries, member, service)
   const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)]
   return {
-    release: { ...historyOf(release), version: release.version },
+    release: { ...historyOf(release), version: release.version, ...(release.isUndone && { isUndone: true }) },
     settings: { ...historyOf(settings), state: settings.state },
     hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
   }

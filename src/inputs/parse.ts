@@ -147,8 +147,15 @@ export const integerParser =
 export const parseStopAfter: Parser<number | 'all-but-one'> = (text) => {
   if (text === 'all-but-one') return good(text)
   if (/^\d{1,15}$/.test(text)) return good(Number(text))
+  if (text === 'crashed') return bad(text, 'is only for the restart operation', '1')
   const rule = `is neither a number of members nor all-but-one${didYouMean(text, ['all-but-one'])}`
   return bad(text, rule, '1')
+}
+
+/** Parses `stop-after` for a restart. Other values are for deploys, and stay in the cluster file for days. */
+export const parseOnlyCrashed: Parser<boolean> = (text) => {
+  const hint = text === 'crashed' ? '' : didYouMean(text, ['crashed'])
+  return hint === '' ? good(text === 'crashed') : bad(text, `is not a value for restart${hint}`, 'crashed')
 }
 
 export const portParser =

@@ -13,6 +13,7 @@ import {
   parseBoolean,
   parseClusterId,
   parseMemberName,
+  parseOnlyCrashed,
   parseStopAfter,
   choiceParser,
 } from './parse.js'
@@ -182,6 +183,7 @@ export const readOperationSpecificInputs = (
   | 'allowV2Loss'
   | 'allowDowngrade'
   | 'stopAfter'
+  | 'restartsOnlyCrashed'
   | 'cancelRestore'
   | 'removeOldDataMs'
 > => {
@@ -200,6 +202,7 @@ export const readOperationSpecificInputs = (
     operation === 'deploy' || operation === 'restore'
       ? form.parseOr('stop-after', parseStopAfter, undefined)
       : undefined
+  const restartsOnlyCrashed = operation === 'restart' && form.parseOr('stop-after', parseOnlyCrashed, false)
   const removeOldDataMs =
     operation === 'backup' && form.parseOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
   return {
@@ -207,6 +210,7 @@ export const readOperationSpecificInputs = (
     ...(cancelRestore && { cancelRestore }),
     ...(allowDowngrade && { allowDowngrade }),
     ...(stopAfter !== undefined && { stopAfter }),
+    ...(restartsOnlyCrashed && { restartsOnlyCrashed }),
     ...(typeof removeOldDataMs === 'number' && { removeOldDataMs }),
     ...(restore && { restore }),
     ...(reboot && operation === 'reboot' && { reboot }),

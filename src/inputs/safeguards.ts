@@ -29,6 +29,7 @@ const lacksValue = (input: InputName, form: Form): boolean => {
 const isNeeded = (input: InputName, form: Form, { operation, mode }: OperationAndMode): boolean => {
   if (input === 'restore-keys') return operation === 'restore'
   if (!specOf(input).usedBy.includes(operation)) return false
+  if (input === 'stop-after') return operation !== 'restart'
   if (input === 'snapshot-encrypt-to') return form.isSet('snapshot-download')
   if (input === 'archive-sha256') return asksForUnpinnedRelease(form)
   if (input !== 'expect-plan') return true

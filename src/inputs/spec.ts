@@ -233,7 +233,7 @@ export const INPUTS = {
   },
   'stop-after': {
     type: 'text',
-    usedBy: ['deploy', 'restore'],
+    usedBy: ['deploy', 'restore', 'restart'],
     inClusterFile: true,
     guard: { risk: 'every member would be changed', optOut: 'none' },
   },

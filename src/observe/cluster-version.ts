@@ -1,5 +1,5 @@
 import type { ClusterObserved } from '../cluster/observed.js'
-import { compareMinors, isNegotiatedVersion } from '../cluster/version.js'
+import { compareMinors, isNegotiatedVersion, minorOf } from '../cluster/version.js'
 import { minorOfDatabase } from '../etcd/storage/snapshot-file.js'
 import { readMemberPages } from '../host/data.js'
 import { isLayoutKnown } from './discovered.js'
@@ -8,7 +8,8 @@ import type { MemberMetrics } from './metrics-client.js'
 
 /**
  * Reads etcd's cluster version (X.Y.0) while some member does not answer, so that the plan can tell whether
- * that member was the last on an older minor version. Returns undefined if all members answer. Never throws.
+ * that member was the last on an older minor version, and which releases can read its data. Returns undefined
+ * if all members answer. Never throws.
  */
 export const observeClusterVersion = async (
   hosts: readonly ObservedMember[],
@@ -26,8 +27,14 @@ export const observeClusterVersion = async (
   const doAllHaveData = cluster?.members.every(
     (row) => row.name === '' || withData.some((observed) => isHostOf(observed, row)),
   )
-  // A member that still has its data shows its version on its host, so no database has to be read then.
-  if (fromMetrics !== undefined || doAllHaveData) return fromMetrics
+  // If all members have their data and no run has upgraded any, their binaries show the cluster version.
+  const versions = [
+    ...(cluster?.statuses ?? []).map(({ version }) => version),
+    ...withData.map(({ host }) => host.binaries.etcd?.version ?? ''),
+  ]
+  const isUniform =
+    new Set(versions.map(minorOf)).size === 1 && !withData.some(({ host }) => host.releaseInBinDir)
+  if (fromMetrics !== undefined || (doAllHaveData && isUniform)) return fromMetrics
   return newestNegotiated(await Promise.all(withData.map(fromDatabase)))
 }
 

@@ -40,9 +40,11 @@ export const withAdoptedFacts = (
 ): HostObserved => {
   const { layout } = facts.adopted
   const quotaBytes = layout.adopted?.quotaBytes
+  const releaseInBinDir = host.binaries.etcd?.version
   return {
     ...host,
     ...facts,
+    ...(releaseInBinDir && { releaseInBinDir }),
     ...(quotaBytes && { quotaBytes }),
     service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
     process: host.process && { ...host.process, caChangedSince },

@@ -13,23 +13,21 @@ import { peerAddressOf } from '../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { V2Keys } from '../cluster/keys/v2-keys.js'
 import { type Member, portOf } from '../cluster/member.js'
-import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
+import type { AdoptedHost, HandshakeFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, Observed } from '../cluster/observed.js'
 import { walDirFlag } from '../cluster/paths.js'
 import type { RunSettings } from '../cluster/request.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { statusWithUnknownUser } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseAuthenticationStatus } from '../etcd/api/replies.js'
-import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { metricsPorts } from '../etcd/flags/flags.js'
 import { atCurrentAddress } from '../etcd/settings/settings.js'
-import { checkV2Store, parseV2Check, showsDamagedData } from '../etcd/storage/data.js'
+import { checkV2Store, parseV2Check } from '../etcd/storage/data.js'
 import { describeV2Keys, hasV2Content } from '../etcd/storage/v2-keys.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { errorSentence, withoutPeriod } from '../failure.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
-import { lastStartJournal } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
@@ -43,6 +41,7 @@ import {
   resultsAfterElection,
 } from './cluster.js'
 import { observeClusterVersion } from './cluster-version.js'
+import { betweenRestarts, observeExitReason } from './crash-loop.js'
 import { isLayoutKnown, withAdoptedFacts, withDiscoveredFacts, withChecksumChanges } from './discovered.js'
 import {
   mayBePartitioned,
@@ -167,32 +166,6 @@ export const retryAtCurrentAddress = async (
   if (clientUrl === member.clientUrl) return {}
   const retried = await Promise.all(memberCommands({ clientUrl }).map((command) => runEtcdctl(site, command)))
   return { member: { ...member, clientUrl }, results: retried }
-}
-
-/**
- * Reads from the journal whether a failed etcd rejected its key and certificate, or else found its data
- * damaged. A missing database counts as damage without a failed start. Returns `{}` if etcd runs, or is down
- * for another reason. Never throws.
- */
-export const observeExitReason = async (
-  site: Site,
-  {
-    service,
-    process,
-    deletedOpenFile,
-    raftSnapshot,
-  }: Pick<HostObserved, 'service' | 'process' | 'deletedOpenFile' | 'raftSnapshot'>,
-): Promise<Pick<HostObserved, 'keyPairError' | 'damaged'>> => {
-  // Without a process, `deletedOpenFile` is a database file that is missing although the WAL exists. Until
-  // its first raft snapshot, etcd rebuilds such a database (`isRewritable`) from the WAL.
-  if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
-    return { damaged: `${deletedOpenFile.path} is missing` }
-  const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
-  if (process !== undefined || !hasExited) return {}
-  const { fatalMessage } = exitReasonInJournal(await lastStartJournal(site))
-  const keyPairError = whyKeyPairRejected(fatalMessage)
-  if (keyPairError !== '') return { keyPairError }
-  return showsDamagedData(fatalMessage) ? { damaged: fatalMessage } : {}
 }
 
 /**
@@ -379,7 +352,7 @@ const observeHost = async (
       : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
-  return { ...entry, results: await resultsAfterElection(entry) }
+  return betweenRestarts(site, { ...entry, results: await resultsAfterElection(entry) })
 }
 
 interface HostWithTlsCheck extends ObservedMember {

@@ -14,7 +14,8 @@ const describeTime = ({ version, history }: MemberEvidence): string => {
   if (history === undefined) return 'not yet'
   const { upgradedAgoMs } = history
   const time = upgradedAgoMs === undefined ? 'at an unknown time' : `${formatAge(upgradedAgoMs)} ago`
-  return history.version === version ? time : `to ${history.version} ${time} and replaced since`
+  if (history.version === version) return time
+  return `to ${history.version} ${time} and ${history.isUndone ? 'undone' : 'replaced'} since`
 }
 
 const describeMember = (evidence: MemberEvidence) => ({

@@ -1,4 +1,5 @@
 /** Everything that load-executors.ts loads together with the executors of stages. */
+export { fetchRelease } from '../apply/release.js'
 export { backup, showBackupPlan } from './backup/backup.js'
 export { listSnapshotsAndOldData } from './backup/list.js'
 export { createFileProvider } from './context/file-provider.js'

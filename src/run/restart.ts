@@ -13,6 +13,7 @@ import { hostOf } from '../plan/state/hosts.js'
 import { createApplyContext } from './context/context.js'
 import { decideNextStep } from './deploy/decide.js'
 import { finalChecks } from './deploy/final-checks.js'
+import { withMemberHistories } from './deploy/upgrade-evidence.js'
 import { createMemberFinder } from './locate/for-changes.js'
 import type { ServiceLock } from './locate/sites.js'
 import { type Observation, withCluster } from './observation.js'
@@ -63,7 +64,9 @@ const restartOrReboot =
       // `cleanupSites` are SSH sessions to the same hosts that survive a cancel.
       const { sites, cleanupSites } = observation
       const { observed, plan, target } = await initialRun.group('Plan', async () => {
-        const observed = await withBootFacts(operation, observation)
+        const withBoots = await withBootFacts(operation, observation)
+        const { restartsOnlyCrashed } = initialRun.desired
+        const observed = restartsOnlyCrashed ? await withMemberHistories(withBoots, sites) : withBoots
         return { observed, ...decideNextStep(observation.run, observed) }
       })
       if (target.mode === 'plan') return

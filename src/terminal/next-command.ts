@@ -90,6 +90,9 @@ const carriesOver = (name: string, from: OperationName, to: OperationName): bool
   if (from === to) return true
   const isRelated = operationAndMode(from).operation === operationAndMode(to).operation
   if (name === 'expect-plan' || (!isRelated && FOR_ONE_OPERATION.test(name))) return false
+  // `restart` has a value of its own for this option.
+  const involvesRestart = [from, to].some((one) => operationAndMode(one).operation === 'restart')
+  if (name === 'stop-after' && involvesRestart) return isRelated
   const { featured, others } = inputsUsedBy(to)
   return [...featured, ...others].some((used) => used === name)
 }

@@ -50,7 +50,11 @@ test("a member's crash during a minor upgrade blocks the rest until the restart 
   expect(kindsOf(failed(await cluster.go(NEW)))).toEqual([CRASHED])
   expect(await oldMembers()).toBe(1)
 
+  const otherPids = () =>
+    Promise.all([second, leader].map((host) => lab.on(host, 'systemctl show -P MainPID etcd')))
+  const before = await otherPids()
   passed(await cluster.go(NEW, advisedInputs(refused, CRASHED)))
+  expect(await otherPids()).toEqual(before)
   expect(await oldMembers()).toBe(1)
   const approved = await plan()
   expect(approved.exitCode, shownLog(approved)).toBe(0)

@@ -5,6 +5,7 @@
 import { afterAll, expect, test, type TestContext } from 'vitest'
 import { longUnless } from '../../long.js'
 import { drawSequence, type Sequence } from '../../plan/rollouts/draw.js'
+import { isForeignEvent } from '../../plan/rollouts/foreign-events.js'
 import { describeMove } from '../../plan/rollouts/moves.js'
 import { CHANGES, nightlyInputs } from '../../plan/rollouts/rollouts.js'
 import { describeSequence } from '../../plan/rollouts/search.js'
@@ -32,7 +33,8 @@ const replay = async ({ start, outcomes }: Sequence, { skip }: TestContext): Pro
     if ('run' in move) {
       const { log, ...result } = await hosts.run(move.run)
       expect(result, `${message}\n${log}`).toEqual(predictedResult(run!))
-    } else await hosts.strike(move)
+    } else if (isForeignEvent(move.event)) throw new Error(`only the model has the event ${move.event}`)
+    else await hosts.strike({ ...move, event: move.event })
     await expect.poll(hosts.read, { ...settled, message }).toEqual(predictedHosts(state))
   }
   expect(await hosts.crashEvidence(), sequence).toEqual(await predictedEvidence(end))

@@ -165,7 +165,9 @@ export const pauseOnHosts = async (lab: Lab, end: State, options: StartOptions) 
         operation: 'plan',
       })
       return [
-        ...log.matchAll(/^ +(etcd-\S+): .*?(?:ago|unknown time|replaced since), (.*); read latency/gm),
+        ...log.matchAll(
+          /^ +(etcd-\S+): .*?(?:ago|unknown time|replaced since|undone since), (.*); read latency/gm,
+        ),
       ].map(([, member = '', text = '']) => `${hostAt(member)}: ${withoutAge(text)}`)
     },
   }

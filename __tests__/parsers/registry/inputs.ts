@@ -29,6 +29,8 @@ import {
   parseSha256,
   parseSubject,
   parseDefragThreshold,
+  parseOnlyCrashed,
+  parseStopAfter,
   portParser,
 } from '../../../src/inputs/parse.js'
 import { parseVersionInput } from '../../../src/inputs/parse-release.js'
@@ -100,6 +102,7 @@ export const INPUTS: readonly Parser[] = [
     },
   ),
   input({ integer: integerParser(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
+  input({ parseStopAfter, parseOnlyCrashed }, ['1', 'all-but-one', 'crashed']),
   input(
     {
       rowsOf: (text) => ({ ok: true, value: listRows(text) }),

@@ -19,6 +19,7 @@ export interface Advice {
 interface Phrase {
   readonly pattern: RegExp
   readonly goal?: Goal
+  readonly isFirst?: true
   /** Returns the inputs that the phrase names. */
   readonly set: (change: Change, match: RegExpExecArray, inputs: RunInputs) => RunInputs
 }
@@ -42,6 +43,17 @@ const PHRASES: readonly Phrase[] = [
     pattern: /deploy with force-new-cluster: (\S+) and confirm: (\w+)/,
     set: (_, [, member = '', confirm = '']) => ({ 'force-new-cluster': member, confirm }),
   },
+  {
+    pattern: /first deploy (3\.\d+\.\d+) with (--\S+) in etcd-args/,
+    isFirst: true,
+    set: (_, [, version = '', flag = '']) => ({ version, 'etcd-args': flag }),
+  },
+  { pattern: /first run the restart operation/, isFirst: true, set: () => ({ operation: 'restart' }) },
+  {
+    pattern: /run deploy with the version that you want/,
+    isFirst: true,
+    set: (change) => ({ operation: 'deploy', version: change.new, 'stop-after': '' }),
+  },
   { pattern: /\(set version to (3\.\d+\.\d+)/, set: (_, [, version = '']) => ({ version }) },
   {
     pattern: /^(\S+): .*restore without this host/,
@@ -60,12 +72,12 @@ const inputsNamedIn = (clause: string): RunInputs => ({
 })
 
 const adviceInText = (change: Change, { inputs, before }: RunRecord, { text }: Message): readonly Advice[] =>
-  PHRASES.flatMap(({ pattern, goal, set }) => {
+  PHRASES.flatMap(({ pattern, goal, isFirst = false, set }) => {
     const match = pattern.exec(text)
     if (!match) return []
     const members = match[0].includes('present members') && { hosts: before.members.join(), prune: '' }
     const advised = { ...inputs, ...set(change, match, inputs), ...inputsNamedIn(match[0]), ...members }
-    return { text, goal, isFirst: false, inputs: advised }
+    return { text, goal, isFirst, inputs: advised }
   })
 
 const adviceAsData = (change: Change, { inputs, before }: RunRecord, message: Message): readonly Advice[] => {
@@ -79,6 +91,7 @@ const adviceAsData = (change: Change, { inputs, before }: RunRecord, message: Me
     'client-port': '2379',
     'peer-port': '2380',
     hardening: '',
+    'systemd-settings': '',
     'local-http-listener': '',
     'metrics-urls': '',
   }

@@ -1,7 +1,7 @@
 /** Shows the checker runs that no correct planner makes, so that a passing search means something. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { checkEvidence, checkRun, type Crashes, type Rule } from './checker.js'
+import { checkAcceptance, checkEvidence, checkRun, type Crashes, type Rule } from './checker.js'
 import { type Cluster, hostAt, restarted, stopped, withClusterVersionUpdated, withHost } from './cluster.js'
 import type { Action, RunRecord } from './record.js'
 import { adoptedCluster, CHANGES } from './rollouts.js'
@@ -73,6 +73,19 @@ const CASES: readonly (readonly [string, RunRecord, readonly Rule[], Crashes?])[
     ['quorum-lost'],
   ],
   ['a rollback after the last stage', runOf(roll(last.after, 1, change.old)), ['cannot-start']],
+  [
+    'an upgrade of a crashed member that was rolled back by hand',
+    runOf(roll(old, 1)),
+    ['crash-passed'],
+    { 1: 'undone' },
+  ],
+  [
+    'a deploy that leaves a member stopped',
+    runOf(roll(withHost(old, stopped(hostAt(old, 3))), 1), {
+      inputs: { operation: 'deploy', version: change.new, 'allow-downtime': 'true' },
+    }),
+    ['left-broken'],
+  ],
   ['a run without an end', runOf(second, { end: 'endless' }), ['endless']],
 ]
 
@@ -86,7 +99,13 @@ it('reports "no crash" only for a member whose crash is not accepted', () => {
   expect(checkEvidence({ 2: 'recorded' }, evidence)).toEqual([])
 })
 
-it.each(['checker', 'advice', 'cluster', 'inputs', 'record', 'rollouts'])(
+it('lets the acceptance of a crash restart only the crashed member', () => {
+  const restart = runOf({ ...second, stage: 'restart' })
+  expect(checkAcceptance({ 1: 'recorded' }, restart)).toEqual(['needless-restart'])
+  expect(checkAcceptance({ 2: 'recorded' }, restart)).toEqual([])
+})
+
+it.each(['checker', 'advice', 'cluster', 'foreign-events', 'inputs', 'record', 'rollouts'])(
   '%s.ts imports nothing from src/',
   (file) => {
     expect(readFileSync(new URL(`${file}.ts`, import.meta.url), 'utf8')).not.toMatch(/from '.*\/src\//)

@@ -3,6 +3,7 @@
  * that it reads imports anything from src/.
  */
 import {
+  canStart,
   type Cluster,
   compareVersions,
   type EventName,
@@ -12,7 +13,9 @@ import {
   isRunning,
   memberHosts,
   minorOf,
+  onDisk,
 } from './cluster.js'
+import type { ForeignEventName } from './foreign-events.js'
 import { nameOf } from './inputs.js'
 import type { Action, PlanRecord, RunRecord } from './record.js'
 import { type Change, hasChange, hasOrHadChange } from './rollouts.js'
@@ -27,10 +30,13 @@ export const RULES = {
   'crash-denied': 'A plan never reports "no crash" for a member whose crash is not accepted.',
   'crash-invented': 'A run is refused for a crash only if one is not accepted.',
   'advice-fails': 'Advice leads to what it promises.',
-  'advice-missing': 'While there is a quorum, a refusal to finish or to go back advises a run.',
+  'advice-circular': 'Advice never leads back to the refusal that gave it.',
+  'advice-missing': 'While there is a quorum or all data, a refusal to finish or to go back advises a run.',
   'unforeseen-refusal': 'A run is refused after a change only if its plan was open-ended.',
   'quorum-lost': 'A run takes the quorum away only with allow-downtime.',
-  'cannot-start': 'A run starts no member whose minor version is below the cluster version.',
+  'cannot-start': 'A run starts no member with outdated data, or with a release that cannot read its data.',
+  'left-broken': 'After a deploy with a version and no limit, every member runs as it would start.',
+  'needless-restart': 'The run that accepts a crash restarts only members that have crashed.',
   endless: 'A run ends.',
 } as const
 
@@ -38,18 +44,29 @@ export type Rule = keyof typeof RULES
 
 /**
  * The hosts whose member has crashed with the change, until the `restart` operation accepts that or a run
- * rolls the member back. `lost` means that the journal which recorded the crash is gone.
+ * rolls the member back. `lost` means that the journal which recorded the crash is gone, or cannot show
+ * what has crashed. `undone` means that the member has lost the new release since, but not through a run.
  */
-export type Crashes = Readonly<Record<number, 'recorded' | 'lost'>>
+export type Crashes = Readonly<Record<number, 'recorded' | 'lost' | 'undone'>>
 
 export const crashesAfterEvent = (
   change: Change,
   crashes: Crashes,
-  event: EventName,
-  host: Host,
+  event: EventName | ForeignEventName,
+  [before, after]: readonly [Host, Host],
 ): Crashes => {
-  if (event.startsWith('crash') && hasChange(change, host)) return { ...crashes, [host.number]: 'recorded' }
-  return event === 'lose host' && host.number in crashes ? { ...crashes, [host.number]: 'lost' } : crashes
+  const { number } = before
+  const hasCrashed = event.startsWith('crash') && hasChange(change, before)
+  // systemd may restart a crashed member with the release of a package.
+  const isAmbiguous = event === 'crash' && hasChange(change, after)
+  const { [number]: earlier = isAmbiguous ? 'lost' : undefined, ...others } = crashes
+  const crash = hasCrashed ? 'recorded' : earlier
+  // The journal of a reverted host shows neither the crash nor a gap.
+  if (crash === undefined || event === 'revert host') return others
+  if (event === 'lose host') return { ...crashes, [number]: 'lost' }
+  const isUndone = crash === 'recorded' && hasChange(change, before) && !hasChange(change, after)
+  // The journal names the release that a member has got, but not its settings.
+  return { ...crashes, [number]: isUndone ? (change.setting ? 'lost' : 'undone') : crash }
 }
 
 export const crashesAfterRun = (change: Change, crashes: Crashes, { actions }: RunRecord): Crashes =>
@@ -81,7 +98,8 @@ export const checkRun = (change: Change, crashes: Crashes, run: RunRecord): read
       run.messages.some(({ kind }) => kind === 'crashed-since-change') && Object.keys(crashes).length === 0,
     'unforeseen-refusal': run.end === 'refused' && run.plans.at(-1)?.isOpenEnded === false,
     'quorum-lost': run.inputs['allow-downtime'] !== 'true' && run.actions.some(interruptsQuorum),
-    'cannot-start': run.actions.some(startsTooOld),
+    'cannot-start': run.actions.some(startsInVain),
+    'left-broken': leavesMemberBroken(run),
     endless: run.end === 'endless',
   }
   return (Object.keys(violated) as Rule[]).filter((rule) => violated[rule])
@@ -116,7 +134,10 @@ const changedMembers = (change: Change, cluster: Cluster): readonly number[] =>
 /** A member that only takes the place of one with the change is not a further one. */
 const furtherMembers = (change: Change, before: Cluster, after: Cluster): readonly number[] => {
   const [had, have] = [changedMembers(change, before), changedMembers(change, after)]
-  return have.length > had.length ? have.filter((host) => !had.includes(host)) : []
+  // A member that starts the release of a package does not get it from the run.
+  const isNew = (host: number): boolean =>
+    !had.includes(host) && !hasChange(change, onDisk(hostAt(before, host)))
+  return have.length > had.length ? have.filter(isNew) : []
 }
 
 /** A restore uses what the hosts have installed, whereas a new member gets what the other members run. */
@@ -169,8 +190,8 @@ const exceedsLimit = (change: Change, run: RunRecord): boolean => {
 }
 
 /**
- * Repairs must work on any cluster. So a restore is exempt, a crashed member may get the change again, and a
- * new member gets the requested settings.
+ * Repairs must work on any cluster. So a restore is exempt, a crashed member may get the change again unless
+ * somebody has rolled it back, and a new member gets the requested settings.
  */
 const passesCrash = (change: Change, crashes: Crashes, run: RunRecord): boolean => {
   let open = crashes
@@ -180,9 +201,11 @@ const passesCrash = (change: Change, crashes: Crashes, run: RunRecord): boolean 
   return run.actions.some((action) => {
     open = crashesAfterAction(change, open, action)
     const { after, stage } = action
-    if (stage.startsWith('restore') || !after.members.some((host) => open[host] === 'recorded')) return false
+    const isOpen = (host: number): boolean => open[host] === 'recorded' || open[host] === 'undone'
+    if (stage.startsWith('restore') || !after.members.some(isOpen)) return false
+    const isSpared = (host: number): boolean => !(host in open) || open[host] === 'undone'
     const further = furtherMembers(change, run.before, after)
-    return further.some((host) => !(host in open) && !hasNoChoice(host)) || raisesClusterVersion(action)
+    return further.some((host) => isSpared(host) && !hasNoChoice(host)) || raisesClusterVersion(action)
   })
 }
 
@@ -191,8 +214,19 @@ const interruptsQuorum = ({ stage, host, before }: Action): boolean => {
   return memberHosts(before).filter(isRunning).length - 1 <= before.members.length / 2
 }
 
-const startsTooOld = ({ host, after }: Action): boolean =>
-  isRunning(hostAt(after, host)) && compareVersions(hostAt(after, host).version, after.minor) < 0
+const startsInVain = ({ host, after }: Action): boolean =>
+  isRunning(hostAt(after, host)) && !canStart(after, hostAt(after, host))
+
+const leavesMemberBroken = ({ inputs, end, after }: RunRecord): boolean =>
+  end === 'passed' &&
+  inputs['operation'] === 'deploy' &&
+  Boolean(inputs['version']) &&
+  !inputs['stop-after'] &&
+  memberHosts(after).some((host) => !isRunning(host) || onDisk(host).version !== host.version)
+
+/** Checks the run that a refusal for a crash has advised. `crashes` are those before that run. */
+export const checkAcceptance = (crashes: Crashes, { actions }: RunRecord): readonly Rule[] =>
+  actions.some(({ stage, host }) => stage === 'restart' && !(host in crashes)) ? ['needless-restart'] : []
 
 /** Where a run or its advice is meant to lead: the change on all members, or on none. */
 export type Goal = 'forward' | 'back'

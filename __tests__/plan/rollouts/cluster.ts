@@ -14,17 +14,27 @@ export interface Host {
   readonly number: number
   /** `no-data` has a unit and binaries, but its member's data is lost or was set aside. */
   readonly status: 'blank' | 'running' | 'stopped' | 'no-data'
-  /** The release that the service starts; empty on a blank host. */
+  /** The release that the service runs, or else starts; empty on a blank host. */
   readonly version: string
   readonly unit: string
   /** Set if another tool has written `unit`. `version` is the release of that tool's binary. */
   readonly adopted?: { readonly version: string; readonly dropIn: string } | undefined
+  /** The files as another tool has changed them while etcd runs. The fields above describe the process. */
+  readonly changedFiles?: Files | undefined
+  /** The release that a run has last installed. An adopted member starts it only with its drop-in. */
+  readonly installed?: string | undefined
+  /** Its log lacks entries that it has acknowledged, so etcd exits once the leader contacts it. */
+  readonly hasOutdatedData?: boolean
+  /** A stopped member has exited at every start, until systemd gave up. */
+  readonly hasFailed?: boolean
   /** systemd's counter of automatic restarts. */
   readonly restarts: number
   readonly journal: readonly JournalEntry[]
   /** What a reinstalled host was before. Only the checker knows that. */
   readonly lost?: Host
 }
+
+export type Files = Pick<Host, 'version' | 'unit' | 'adopted'>
 
 export interface Cluster {
   readonly hosts: readonly Host[]
@@ -93,18 +103,32 @@ export const logged = (host: Host, ...entries: readonly JournalEntry[]): Host =>
 export const auditEntries = ({ journal }: Host): readonly AuditEntry[] =>
   journal.filter((entry) => typeof entry === 'object')
 
+/** Returns the host as its next start finds it. */
+export const onDisk = ({ changedFiles, ...host }: Host): Host => ({ ...host, ...changedFiles })
+
+export const canStart = ({ minor }: Cluster, host: Host): boolean =>
+  compareVersions(host.version, minor) >= 0 && !host.hasOutdatedData
+
+export const withFailedStarts = (cluster: Cluster): Cluster => ({
+  ...cluster,
+  hosts: cluster.hosts.map((host) =>
+    isRunning(host) && !canStart(cluster, host) ? { ...host, status: 'stopped', hasFailed: true } : host,
+  ),
+})
+
 export const stopped = (host: Host): Host =>
-  isRunning(host) ? { ...logged(host, 'stop'), status: 'stopped' } : host
+  isRunning(host) ? { ...logged(onDisk(host), 'stop'), status: 'stopped' } : host
 
 /** Any start other than systemd's automatic restart resets its counter. */
 export const restarted = (host: Host): Host => ({
   ...logged(stopped(host), 'start'),
   status: 'running',
   restarts: 0,
+  hasFailed: false,
 })
 
 const crashed = (host: Host): Host => ({
-  ...logged(host, 'crash', 'restart-scheduled', 'start'),
+  ...logged(onDisk(host), 'crash', 'restart-scheduled', 'start'),
   restarts: host.restarts + 1,
 })
 
@@ -113,9 +137,9 @@ export const EVENTS = {
   /** etcd is killed, and systemd starts it again. */
   crash: crashed,
   /** etcd is killed, and somebody stops the service before systemd starts it again. */
-  'crash and stop': (host) => ({ ...logged(host, 'crash'), status: 'stopped' }),
+  'crash and stop': (host) => ({ ...logged(onDisk(host), 'crash'), status: 'stopped' }),
   stop: stopped,
-  'lose disk': (host) => ({ ...stopped(host), status: 'no-data' }),
+  'lose disk': (host) => ({ ...stopped(host), status: 'no-data', hasOutdatedData: false }),
   /** The host is reinstalled, so its journal is gone too. */
   'lose host': (host) => ({ ...blankHost(host.number), lost: host }),
   reboot: restarted,

@@ -1,12 +1,24 @@
 /** The events and runs that the search tries in each state. */
-import { type Cluster, type EventName, hasData, type Host, isRunning, memberHosts } from './cluster.js'
+import {
+  type Cluster,
+  type EventName,
+  hasData,
+  type Host,
+  hostAt,
+  isRunning,
+  memberHosts,
+  onDisk,
+} from './cluster.js'
+import type { ForeignEventName } from './foreign-events.js'
 import { describeInputs, type RunInputs } from './inputs.js'
-import { type Change, hasChange, nightlyInputs, withoutChange } from './rollouts.js'
+import { type Change, hasChange, nightlyInputs, type Rollout, withoutChange } from './rollouts.js'
 
 /** A flag that has nothing to do with the staged change. */
 export const OTHER_FLAG = '--grpc-keepalive-min-time=6s'
 
-export type Move = { readonly event: EventName; readonly host: number } | { readonly run: RunInputs }
+export type Move =
+  | { readonly event: EventName | ForeignEventName; readonly host: number }
+  | { readonly run: RunInputs }
 
 export const describeMove = (move: Move): string =>
   'run' in move ? describeInputs(move.run) : `${move.event} on host ${move.host}`
@@ -34,6 +46,46 @@ export const eventsIn = (cluster: Cluster, change: Change): readonly Move[] => {
     ...strike('reboot', changed, hasData),
     ...strike('restart second cluster', changed),
   ]
+}
+
+/** Returns what other tools can do, and the events that make a member start from their files. */
+export const foreignEventsIn = (
+  cluster: Cluster,
+  earlier: Cluster,
+  { change, hasV2Api }: Rollout,
+): readonly Move[] => {
+  const members = memberHosts(cluster).filter(
+    (host) => hasData(host) && hasData(hostAt(earlier, host.number)),
+  )
+  const changed = members.find((host) => hasChange(change, onDisk(host)))
+  const unchanged = members.findLast((host) => !hasChange(change, onDisk(host)))
+  const edited = members.find(({ changedFiles }) => changedFiles)
+  const strike = (event: EventName | ForeignEventName, ...hosts: readonly (Host | undefined)[]) =>
+    hosts.flatMap((host): readonly Move[] => (host ? [{ event, host: host.number }] : []))
+  const isAdopted = members.some(({ adopted }) => adopted)
+  return [
+    ...strike(isAdopted ? 'purge drop-in' : 'restore unit', changed),
+    ...strike('roll back by hand', changed),
+    // With the v2 API, the package's release could not start from the other tool's unit.
+    ...(isAdopted && !change.setting && !hasV2Api ? strike('upgrade package', changed, unchanged) : []),
+    // Without a leader, etcd does not notice outdated data.
+    ...(memberHosts(cluster).every(isRunning) ? strike('revert host', changed, unchanged) : []),
+    ...strike('crash', edited ?? members.find((host) => isRunning(host) && hasChange(change, host))),
+    ...strike('stop', edited ?? members.find(isRunning)),
+  ]
+}
+
+/** The runs that repeat a stage, finish, go back, or ask for no change. A final upgrade has no way back. */
+export const usualRunsIn = (cluster: Cluster, change: Change, stopAfter: string): readonly Move[] => {
+  const nightly = nightlyInputs(change, cluster.members, stopAfter)
+  const finish = { ...nightly, 'stop-after': '' }
+  const runs = [
+    ...(stopAfter === '' ? [] : [nightly, withoutChange(change, finish)]),
+    finish,
+    { ...finish, version: '' },
+    { operation: 'restart', hosts: cluster.members.join() },
+  ]
+  return runs.map((run) => ({ run }))
 }
 
 export const runsIn = (cluster: Cluster, change: Change, stopAfter: string): readonly Move[] => {

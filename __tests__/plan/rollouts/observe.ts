@@ -25,6 +25,7 @@ import {
   type JournalEntry,
   memberHosts,
   minorOf,
+  onDisk,
 } from './cluster.js'
 import { addressOf, describeInputs, nameOf, numberOf, type RunInputs, withAddresses } from './inputs.js'
 import { memoized } from './memoized.js'
@@ -86,7 +87,11 @@ const readsClusterVersion = (cluster: Cluster, hosts: readonly Host[]): boolean 
   const answers = (host: Host): boolean => isRunning(host) && hosts.includes(host)
   if (members.every(answers) || !hosts.some(hasData)) return false
   const isLost = (host: Host): boolean => !hasData(host) || !hosts.includes(host)
-  return hosts.some((host) => answers(host) && !host.adopted) || !hasQuorum(cluster) || members.some(isLost)
+  const versions = members.flatMap((host) => [host.version, onDisk(host).version])
+  const isMixed =
+    new Set(versions.map(minorOf)).size > 1 || hosts.some((host) => host.adopted && host.installed)
+  const hasMetrics = hosts.some((host) => answers(host) && !host.adopted)
+  return hasMetrics || isMixed || !hasQuorum(cluster) || members.some(isLost)
 }
 
 const peersOf = (cluster: Cluster, host: Host): readonly string[] =>
@@ -161,8 +166,13 @@ const textIds = new Map<string, number>()
 const idOfText = (text = ''): number => textIds.get(text) ?? textIds.set(text, textIds.size).size - 1
 
 /** A short text that is equal for hosts whose facts are equal, apart from their journals. */
-export const hostKey = ({ number, status, version, unit, adopted, restarts }: Host): string =>
-  [number, status, version, idOfText(unit), adopted?.version, idOfText(adopted?.dropIn), restarts].join()
+export const hostKey = (host: Host): string => {
+  const { number, status, restarts, installed, hasFailed = false, hasOutdatedData = false } = host
+  const files = [host, onDisk(host)].map(({ version, unit, adopted }) =>
+    [version, idOfText(unit), adopted?.version, idOfText(adopted?.dropIn)].join(),
+  )
+  return [number, status, ...files, restarts, installed, hasFailed, hasOutdatedData].join()
+}
 
 const observeHost = memoized(
   (host: Host, isListed: boolean) => `${hostKey(host)} ${isListed}`,
@@ -176,7 +186,8 @@ const observeHost = memoized(
 
 const hostInOwnLayout = (host: Host, member: Member, isListed: boolean): HostObserved => {
   const running = w.runningHost(member)
-  const binary = { sha256: host.version, version: host.version }
+  const { version, unit } = onDisk(host)
+  const binary = { sha256: version, version }
   const argv = parseExecStart(`${host.unit}\n${host.adopted?.dropIn ?? ''}`) ?? []
   return {
     ...running,
@@ -184,18 +195,20 @@ const hostInOwnLayout = (host: Host, member: Member, isListed: boolean): HostObs
     binaries: {
       etcd: binary,
       etcdctl: binary,
-      ...(minorOf(host.version) !== '3.4' && { etcdutl: { ...binary, version: '' } }),
+      ...(minorOf(version) !== '3.4' && { etcdutl: { ...binary, version: '' } }),
     },
     service: {
       ...running.service,
-      unit: w.publicFile(host.unit),
+      unit: w.publicFile(unit),
       restarts: host.restarts,
       ...(!isRunning(host) && { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
+      ...(!isRunning(host) && host.hasFailed && { activeState: 'failed', subState: 'failed' }),
       ...(!isListed && { unitFileState: 'disabled' }),
     },
     ...(isRunning(host)
       ? { process: { pid: 4711, exeSha256: host.version, argv } }
       : { process: undefined, listeners: [] }),
+    ...(host.hasOutdatedData && { damaged: 'tocommit(120) is out of range [lastIndex(80)]' }),
     ...(hasData(host)
       ? { dataIdentity: { clusterId: CLUSTER_ID, memberId: memberIdOf(host.number) } }
       : { hasMemberData: false, dataDir: { ...running.dataDir, empty: true } }),
@@ -204,9 +217,10 @@ const hostInOwnLayout = (host: Host, member: Member, isListed: boolean): HostObs
 
 /** Describes a member of kubeasz with the code that describes the files which a search of a host finds. */
 const withAdoptedLayout = (facts: HostObserved, host: Host, member: Member): HostObserved => {
-  const { version, dropIn } = host.adopted!
+  const files = onDisk(host)
+  const { version, dropIn } = files.adopted!
   const digestOf = (release: string): string => release.padEnd(64)
-  const releaseAt = (path: string): string => (path.startsWith('/opt/etcd-deploy/') ? host.version : version)
+  const releaseAt = (path: string): string => (path.startsWith('/opt/etcd-deploy/') ? files.version : version)
   const contentOf = ({ kind, path }: FileToCheck): string => {
     if (kind === 'release') return `${digestOf(releaseAt(path))}etcd Version: ${releaseAt(path)}`
     if (kind !== 'certificate') return ''
@@ -220,11 +234,11 @@ const withAdoptedLayout = (facts: HostObserved, host: Host, member: Member): Hos
   })
   const unitPath = '/etc/systemd/system/etcd.service'
   const units = [
-    { path: unitPath, unitText: host.unit },
+    { path: unitPath, unitText: files.unit },
     ...(dropIn === '' ? [] : [{ path: `${unitPath}.d/zz-etcd-deploy.conf`, unitText: dropIn }]),
   ]
   const privileges = { pid: 0, uid: 0, gid: 0, groups: '', container: '' }
-  const argv = parseExecStart(`${host.unit}\n${dropIn}`)!
+  const argv = parseExecStart(`${host.unit}\n${host.adopted!.dropIn}`)!
   const running = { process: privileges, program: argv[0]!, dataDir: '/var/lib/etcd', hasHostNetwork: true }
   const environment = { given: [], ...(isRunning(host) && { process: [] }) }
   const unread = {
@@ -237,6 +251,7 @@ const withAdoptedLayout = (facts: HostObserved, host: Host, member: Member): Hos
     {
       ...facts,
       environment,
+      binaries: host.installed ? { etcd: { sha256: host.installed, version: host.installed } } : {},
       process: facts.process && { ...facts.process, exeSha256: digestOf(host.version) },
       dataDir: { ...facts.dataDir, owner: 'root' },
       listeners: facts.listeners.filter(({ port }) => port !== 2381),

@@ -24,7 +24,10 @@ export interface Rollout {
   readonly change: Change
   readonly size: 3 | 5
   readonly layout: 'own' | 'adopted'
+  /** Empty for a rollout that has reached every member. */
   readonly stopAfter: string
+  /** The other tool's unit enables the v2 API, and a deploy has disabled it for the upgrade. */
+  readonly hasV2Api?: true
 }
 
 export const ROLLOUTS: readonly Rollout[] = Object.values(CHANGES).flatMap((change) =>
@@ -42,8 +45,22 @@ export const ROLLOUTS: readonly Rollout[] = Object.values(CHANGES).flatMap((chan
   ),
 )
 
-export const describeRollout = ({ change, size, layout, stopAfter }: Rollout): string =>
-  `${change.setting ?? `${change.old} to ${change.new}`}, ${size} members, ${layout} layout, paused at ${stopAfter}`
+/** Other tools also undo the work of a rollout that has ended. */
+export const COMPLETED_ROLLOUTS: readonly Rollout[] = [
+  ...ROLLOUTS.filter(({ size, stopAfter }) => size === 3 && stopAfter === '1').map((rollout) => ({
+    ...rollout,
+    stopAfter: '',
+  })),
+  { change: CHANGES['3.5 to 3.6']!, size: 3, layout: 'adopted', stopAfter: '', hasV2Api: true },
+]
+
+export const describeRollout = ({ change, size, layout, stopAfter, hasV2Api }: Rollout): string =>
+  [
+    change.setting ?? `${change.old} to ${change.new}`,
+    `${size} members`,
+    `${layout} layout${hasV2Api ? ' with the v2 API' : ''}`,
+    stopAfter === '' ? 'completed' : `paused at ${stopAfter}`,
+  ].join(', ')
 
 export const hasChange = (change: Change, host: Host): boolean =>
   change.setting ? hasFlag(host, change.setting) : host.version === change.new
@@ -71,7 +88,10 @@ export const adoptedCluster = (rollout: Rollout): Cluster => {
     ...host,
     status: 'running',
     version,
-    unit: unitText(documentUnit(addressOf(host.number), peers)),
+    unit: unitText(documentUnit(addressOf(host.number), peers)).replace(
+      '--name',
+      `${rollout.hasV2Api ? '--enable-v2=true ' : ''}--name`,
+    ),
     adopted: { version, dropIn: '' },
     journal: ['start'],
   })

@@ -72,8 +72,9 @@ export const runOperation = async (before: Cluster, inputs: RunInputs): Promise<
 
 const planStep = async (cluster: Cluster, inputs: RunInputs, previous?: ReadyPlan): Promise<Step> => {
   const { desired, observed, step } = planWithoutHistories(cluster, inputs)
-  if (desired.operation !== 'deploy') return step
-  const completed = await withMemberHistories(observed, sitesOf(cluster, desired), previous, step.plan)
+  if (desired.operation !== 'deploy' && !desired.restartsOnlyCrashed) return step
+  const draft = desired.restartsOnlyCrashed ? undefined : step.plan
+  const completed = await withMemberHistories(observed, sitesOf(cluster, desired), previous, draft)
   return completed === observed ? step : planWithHistories(cluster, inputs, completed)
 }
 

@@ -1,8 +1,8 @@
 /** Searches the sequences of events and runs in paused rollouts, shortest first. */
 import { RULES } from './checker.js'
-import { hasFlag, type Host, memberHosts } from './cluster.js'
+import { hasFlag, type Host, memberHosts, onDisk } from './cluster.js'
 import { describeMove, type Move, OTHER_FLAG } from './moves.js'
-import { describeRollout, hasOrHadChange, type Rollout } from './rollouts.js'
+import { describeRollout, hasChange, hasOrHadChange, type Rollout } from './rollouts.js'
 import { movesIn, pausedState, type State, tryMove, type Violation } from './sequence.js'
 
 export interface SearchResult {
@@ -34,6 +34,10 @@ export const stateKey = ({ rollout, cluster, crashes, wasSettingCompleted }: Sta
       host.status,
       host.version,
       host.adopted?.version,
+      JSON.stringify(host.changedFiles && [host.changedFiles.version, host.changedFiles.adopted?.version]),
+      host.changedFiles && hasChange(rollout.change, onDisk(host)),
+      host.hasFailed === true,
+      host.hasOutdatedData === true,
       hasOrHadChange(rollout.change, host),
       hasFlag(host, OTHER_FLAG),
       host.restarts > 0,
@@ -47,10 +51,10 @@ export const stateKey = ({ rollout, cluster, crashes, wasSettingCompleted }: Sta
   ].join('|')
 }
 
-/** Tries the sequences of up to `length` moves, each of which `tries` accepts in its state. */
+/** Tries the sequences of up to `length` moves. `movesOf` returns those to try in a state. */
 export const search = async (
   rollout: Rollout,
-  tries: (state: State, move: Move) => boolean = () => true,
+  movesOf: (state: State) => readonly Move[] = movesIn,
   length = 3,
 ): Promise<SearchResult> => {
   const start = await pausedState(rollout)
@@ -61,7 +65,7 @@ export const search = async (
   for (let depth = 0; depth < length; depth++) {
     const reached: State[] = []
     for (const state of frontier) {
-      for (const move of movesIn(state).filter((move) => tries(state, move))) {
+      for (const move of movesOf(state)) {
         const outcome = await tryMove(state, move)
         violations.push(...outcome.violations)
         const key = stateKey(outcome.state)

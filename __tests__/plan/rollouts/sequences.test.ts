@@ -3,10 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { adviceOf } from './advice.js'
 import { type EventName, hostAt, memberHosts, minorOf, withHost } from './cluster.js'
 import { drawSequence } from './draw.js'
+import type { ForeignEventName } from './foreign-events.js'
 import { nameOf, type RunInputs } from './inputs.js'
 import { type Move, OTHER_FLAG } from './moves.js'
 import {
   CHANGES,
+  COMPLETED_ROLLOUTS,
   describeRollout,
   firstHosts,
   hasChange,
@@ -27,13 +29,17 @@ it('violates no rule of paused rollouts in ten random sequences', { timeout: 300
 })
 
 const paused = (change: string, stopAfter: string, more: Partial<Rollout> = {}): Rollout => {
-  const { size = 3, layout = 'own' } = more
-  const wanted = describeRollout({ change: CHANGES[change]!, size, layout, stopAfter })
-  return ROLLOUTS.find((rollout) => describeRollout(rollout) === wanted)!
+  const wanted = describeRollout({ change: CHANGES[change]!, size: 3, layout: 'own', stopAfter, ...more })
+  return [...ROLLOUTS, ...COMPLETED_ROLLOUTS].find((rollout) => describeRollout(rollout) === wanted)!
 }
 
+const ADOPTED = { layout: 'adopted' } as const
+const completed = (change: string, more: Partial<Rollout> = ADOPTED): Rollout => paused(change, '', more)
+
+type Event = readonly [EventName | ForeignEventName, number]
+
 /** An event on a host, or the inputs in which a run differs from the nightly deploy. */
-type Step = readonly [EventName, number] | RunInputs
+type Step = Event | RunInputs
 
 const FINISH = { 'stop-after': '' }
 const BOTH_FLAGS = `${CHANGES['setting']!.setting},${OTHER_FLAG}`
@@ -154,9 +160,77 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     ['lose host', 3],
     { ...RESTORE, hosts: '1', version: '3.6.18', 'stop-after': '1' },
   ],
+  'a running member loses the drop-in that disables the v2 API': [
+    completed('3.5 to 3.6', { ...ADOPTED, hasV2Api: true }),
+    ['purge drop-in', 1],
+    {},
+  ],
+  'a stopped member loses the drop-in that disables the v2 API': [
+    completed('3.5 to 3.6', { ...ADOPTED, hasV2Api: true }),
+    ['roll back by hand', 1],
+    {},
+  ],
+  'a member loses its drop-in, and is stopped': [
+    completed('3.4 to 3.5'),
+    ['purge drop-in', 1],
+    ['stop', 1],
+    {},
+  ],
+  'all members lose their drop-ins, and two of them restart': [
+    completed('3.5 to 3.6'),
+    ['roll back by hand', 1],
+    ['roll back by hand', 2],
+    ['purge drop-in', 3],
+    {},
+  ],
+  'two members start an earlier unit and release': [
+    completed('3.6 to 3.7', {}),
+    ['roll back by hand', 1],
+    ['roll back by hand', 2],
+    {},
+  ],
+  'a crashed member is rolled back by hand, and the stage is repeated': [
+    paused('3.5 to 3.6', '1', ADOPTED),
+    ['crash', 1],
+    ['roll back by hand', 1],
+    {},
+  ],
+  'a crashed member is rolled back by hand, and gets a flag before the upgrade is finished': [
+    paused('3.5 to 3.6', '1'),
+    ['crash', 1],
+    ['roll back by hand', 1],
+    { version: '3.5.37', 'etcd-args': OTHER_FLAG, ...FINISH },
+    FINISH,
+  ],
+  'a package upgrades a further member after a crash': [
+    paused('3.5 to 3.6', '1', ADOPTED),
+    ['crash', 1],
+    ['upgrade package', 2],
+    { 'stop-after': '2' },
+  ],
+  'a crashed member loses its drop-in': [
+    paused('3.5 to 3.6', '1', ADOPTED),
+    ['crash', 1],
+    ['purge drop-in', 1],
+    FINISH,
+  ],
+  'a package upgrades the last old member while it is stopped': [
+    paused('3.4 to 3.5', 'all-but-one', ADOPTED),
+    ['stop', 3],
+    ['upgrade package', 3],
+    {},
+    { version: '3.4.23', ...FINISH },
+  ],
+  'a user goes back after one member has lost its drop-in, and the last old one its disk': [
+    paused('3.5 to 3.6', 'all-but-one', ADOPTED),
+    ['purge drop-in', 1],
+    ['lose disk', 3],
+    { version: '3.5.37', ...FINISH },
+  ],
+  'a host is reverted to its state before the upgrade': [completed('3.5 to 3.6', {}), ['revert host', 2], {}],
 }
 
-const isEvent = (step: Step): step is readonly [EventName, number] => Array.isArray(step)
+const isEvent = (step: Step): step is Event => Array.isArray(step)
 
 /** Returns the outcome of the last step, with the violations of all steps. */
 const follow = async (
@@ -224,7 +298,7 @@ describe('the run that a refusal advises doing first', () => {
   ])('accepts a crash on the present cluster, if the refused run changes %s', async (_, change, asBefore) => {
     const { run } = await follow(makeMove, paused('setting', '1'), [['crash', 1], { ...change, ...FINISH }])
     expect(run!.messages.map(({ advice }) => advice)).toEqual([
-      { set: { operation: 'restart' }, isFirst: true, asBefore },
+      { set: { operation: 'restart', 'stop-after': 'crashed' }, isFirst: true, asBefore },
     ])
   })
 

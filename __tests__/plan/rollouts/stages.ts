@@ -16,6 +16,7 @@ import {
   hostAt,
   logged,
   minorOf,
+  onDisk,
   restarted,
   stopped,
   withClusterVersionUpdated,
@@ -58,12 +59,27 @@ const nextTime = ({ hosts }: Cluster): number =>
 const withUnit = (host: Host, { unit }: Work): Host =>
   host.adopted ? { ...host, adopted: { ...host.adopted, dropIn: unit!.text } } : { ...host, unit: unit!.text }
 
+const withRelease = (host: Host, version: string): Host => ({ ...host, version, installed: version })
+
+/** A member that needs another release to start may need a drop-in too. */
+const start = (host: Host, work: Work): Host => {
+  const version = 'version' in work.item ? work.item.version : undefined
+  const ready = version === undefined ? host : withRelease(work.unit ? withUnit(host, work) : host, version)
+  return audited(restarted(ready), work, 'started, because it was stopped')
+}
+
+const correct = (host: Host, work: Work): Host => {
+  if (!('unit' in work.item)) return host
+  const { changedFiles } = host
+  return changedFiles
+    ? { ...host, changedFiles: { ...changedFiles, unit: work.unit!.text } }
+    : withUnit(host, work)
+}
+
 const roll = (host: Host, work: Work): Host => {
   const parts = 'parts' in work.item ? work.item.parts : []
-  const changed = {
-    ...(parts.includes('unit') ? withUnit(host, work) : host),
-    ...(parts.includes('release') && { version: work.version }),
-  }
+  const configured = parts.includes('unit') ? withUnit(onDisk(host), work) : onDisk(host)
+  const changed = parts.includes('release') ? withRelease(configured, work.version) : configured
   const changes = changesToRecord(work.plan, work.observed, work.item.member).join() || 'none'
   return audited(restarted(changed), work, `rolled, serves ${changed.version} changes=${changes}`)
 }
@@ -71,6 +87,7 @@ const roll = (host: Host, work: Work): Host => {
 const withoutData = (host: Host): Host => ({
   ...stopped(host),
   status: host.status === 'blank' ? 'blank' : 'no-data',
+  hasOutdatedData: false,
 })
 
 /** Applies one step of preparing the host of a new or restored member. */
@@ -78,7 +95,7 @@ const prepare = (host: Host, work: Work): Host => {
   const { item, unit, version } = work
   const act = 'act' in item ? item.act : ''
   if (act === 'clear') return withoutData(host)
-  if (act === 'install-release') return { ...host, version }
+  if (act === 'install-release') return withRelease(host, version)
   if (act !== 'write-unit') return host
   if (!unit?.adoptedSetup) return withUnit(host, work)
   if (!unit.adoptedSetup.installation) return host
@@ -112,8 +129,8 @@ const EFFECTS: Partial<Record<StageKind, Effect>> = {
       cluster,
       audited(restarted(host), work, `started as a member of a new cluster, etcd ${work.version}`),
     ),
-  correct: onHost((host, work) => ('unit' in work.item ? withUnit(host, work) : host)),
-  start: startAs('started, because it was stopped'),
+  correct: onHost(correct),
+  start: onHost(start),
   roll: onHost(roll),
   disband: onHost(withoutData),
   force: (cluster, host) => ({ ...withHost(cluster, restarted(host)), members: [host.number] }),

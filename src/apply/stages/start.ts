@@ -3,8 +3,12 @@ import { withLayouts } from '../../cluster/request.js'
 import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
+import { reloadUnits } from '../../host/entries.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
-import { readServiceState, type ServiceState, startStopped } from '../../host/service.js'
+import { ensureDirectories } from '../../host/files.js'
+import { activateRelease, tryFlags } from '../../host/release.js'
+import { readServiceState, restartService, type ServiceState, startStopped } from '../../host/service.js'
+import { putMemberFiles } from '../../host/staged-files.js'
 import { ofMember } from '../../message.js'
 import { queryEndpoint, HEALTH } from '../../observe/query.js'
 import { quorumShortfall } from '../../plan/recovery/stopped.js'
@@ -13,7 +17,8 @@ import { hostOf } from '../../plan/state/hosts.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
 import { readSucceeded } from '../query-member.js'
-import { type ApplyContext, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
+import { type ApplyContext, type HostContext, itemsWithHosts, namesOfHosts, onAllHosts } from '../context.js'
+import { etcdBinary, flagsToTry, sendRelease } from '../release.js'
 import { newStartQueue, timeToJoin } from '../start-queue.js'
 
 const POLL_INTERVAL_MS = 200
@@ -39,6 +44,12 @@ export const startStoppedMembers = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { observed, say, signal } = context
+  await onAllHosts(
+    itemsWithHosts(context, items),
+    'no member was started',
+    ({ item, host }) => switchRelease(item, context, host),
+    signal,
+  )
   // The members start with their existing units, whatever ports the inputs request.
   const starting = itemsWithHosts(context, items).map(({ host }) => ({
     ...host,
@@ -48,9 +59,11 @@ export const startStoppedMembers = async (
   const startErrors = new Map<HostContext, string>()
   const enqueue = newStartQueue(context)
   await Promise.all(
-    starting.map(async (host) => {
+    starting.map(async (host, index) => {
+      // In a crash loop, a start would leave the process of the former release alone.
+      const start = items[index]?.version === undefined ? startStopped : restartService
       try {
-        await enqueue(host.site, () => startStopped(host.site))
+        await enqueue(host.site, () => start(host.site))
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()
@@ -64,6 +77,24 @@ export const startStoppedMembers = async (
     context.warn(
       ofMember(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'),
     )
+}
+
+/** Installs the item's release, if it has one. The drop-in comes last, because it starts that release. */
+const switchRelease = async (
+  { version, unit: writesUnit }: StageItems['start'],
+  context: ApplyContext,
+  host: HostContext,
+): Promise<void> => {
+  if (version === undefined) return
+  const { site } = host
+  const unit = host.unit()
+  await ensureDirectories(site)
+  const release = await sendRelease(context, host, { version })
+  await tryFlags(site, { binary: etcdBinary(site.layout, release), version, flags: flagsToTry(unit) })
+  await activateRelease(site, { binDir: site.layout.binDir, ...release })
+  if (writesUnit) await putMemberFiles(site, { unit: unit.text, config: unit.config })
+  await reloadUnits(site)
+  await context.audit(host, `install release: ${version}`)
 }
 
 interface Outcome {

@@ -76,19 +76,20 @@ const skipAcceptedCrashes = <T extends CrashWindow>(window: T, entries: readonly
 }
 
 /**
- * Returns the window of the version that the member runs. If a replacement or a restore took the member from
- * 3.6 back to 3.5, say, that is no rollback: the window remains that of 3.6, whose crashes still count.
+ * Returns the window of the version that the member runs. Only a deploy rolls a version back. If anything
+ * else took the member from 3.6 back to 3.5, say, the window remains that of 3.6, whose crashes still count.
+ * `isUndone` is set if that was neither a replacement nor a restore, but a person or another tool.
  */
 export const releaseWindow = (
   entries: readonly AuditEntry[],
   runningVersion: string,
-): CrashWindow & { readonly version: string } => {
+): CrashWindow & { readonly version: string; readonly isUndone?: true } => {
   const windowAt = windowFinder(entries)
   let window = { ...WHOLE_JOURNAL, version: '' }
   let lastRecordedStart = -1
   let wasReplacedOrRestored = false
   const windowCovers = (version: string): boolean =>
-    version === window.version || (wasReplacedOrRestored && isDowngrade([window.version], version))
+    version === window.version || isDowngrade([window.version], version)
   // No entry records when the member got this version, so any crash since the last entry may be on it.
   const unrecordedWindow = (version: string) => ({ start: lastRecordedStart, isPartial: true, version })
   for (const entry of entries) {
@@ -102,7 +103,7 @@ export const releaseWindow = (
     const { version, changes } = rollout
     // False if the member got its version before this restart. Undefined if the entry does not tell.
     const setsVersion = changes?.includes('version')
-    if (version !== window.version && (setsVersion || !windowCovers(version))) {
+    if (version !== window.version && ((setsVersion ?? !wasReplacedOrRestored) || !windowCovers(version))) {
       if (setsVersion === false) window = unrecordedWindow(version)
       else window = { ...windowAt(entry), version }
     }
@@ -110,7 +111,8 @@ export const releaseWindow = (
     lastRecordedStart = entry.index
   }
   if (!windowCovers(runningVersion)) window = unrecordedWindow(runningVersion)
-  return skipAcceptedCrashes(window, entries)
+  const isUndone = window.version !== runningVersion && !wasReplacedOrRestored
+  return { ...skipAcceptedCrashes(window, entries), ...(isUndone && { isUndone }) }
 }
 
 /**

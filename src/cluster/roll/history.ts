@@ -1,4 +1,4 @@
-import { type AdvisedRun, advisedRun } from '../../failure.js'
+import type { AdvisedRun } from '../../failure.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 
@@ -18,6 +18,8 @@ export interface MemberHistory {
   readonly lastCrash?: { readonly agoMs: number; readonly result: string }
   /** Set if the journal does not reach back that far, so that there may have been more crashes. */
   readonly isPartial?: true
+  /** Set if a person or another tool has given the member an older version since. */
+  readonly isUndone?: true
   /** Why the history could not be read, as one clause. */
   readonly unread?: string
 }
@@ -78,7 +80,10 @@ export const rolloutEntry = (version: string, changes: readonly RolloutChange[] 
   `${ROLLOUT_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`
 
 /** The restart operation is the only way to accept a crash, and needs no login to the host. */
-export const ACCEPT_CRASH: AdvisedRun = { ...advisedRun('restart'), isFirst: true }
+export const ACCEPT_CRASH: AdvisedRun = {
+  set: { operation: 'restart', 'stop-after': 'crashed' },
+  isFirst: true,
+}
 
 export const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values'
 
@@ -88,7 +93,7 @@ export const rollBackVersion = (previous: string | undefined): string =>
 /** Advises on a crash in a rollout. `stop-after` must be removed, or it would end the rollback at once. */
 export const crashAdvice = (member: string, rollBack: string): string =>
   `find the cause in the journal of ${member}; then either roll back by ${rollBack} and removing stop-after, ` +
-  'or accept the crash with the restart operation, which restarts every member, and deploy again'
+  'or accept the crash by running restart with stop-after: crashed'
 
 /** Returns, for example, "2 crashes, the last one 3 h ago (oom-kill)". */
 export const describeCrashes = ({ crashes, lastCrash, isPartial, unread }: MemberHistory): string => {

@@ -179,7 +179,9 @@ const droppedSettingFinding = (
 
 const droppedSettingRemedy = ({ name, source }: Pick<Setting, 'name' | 'source'>, runningVersion: string) => {
   if (source === 'etcd-args') return { next: REMOVE_FROM_ETCD_ARGS, advisedFlags: [name] }
-  if (!isBooleanFlag(name)) return { next: 'if nothing needs it, remove it there and restart the member' }
+  // `etcd-args` cannot name a flag that the running release lacks too.
+  if (!isBooleanFlag(name) || isRemovedFlag(runningVersion, { name, value: 'false' }))
+    return { next: 'if nothing needs it, remove it there and restart the member' }
   const next = `if nothing needs it, first deploy ${runningVersion} with --${name}=false in etcd-args, then repeat this run without that flag`
   return { next, advisedFlags: [name] }
 }

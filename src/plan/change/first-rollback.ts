@@ -45,7 +45,7 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
   const changes = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
   const [first, ...others] = changes
   // Only its binary and unit change now. Everything else waits until all members are up.
-  const causes = [...first!.restartCauses].filter(([cause]) => cause === 'release' || cause === 'unit')
+  const causes = [...first!.restartCauses].filter(([cause]) => ['release', 'unit', 'process'].includes(cause))
   const noOtherWork = { renewalReasons: [], fileFixReasons: [], toolInstallReasons: [] }
   const change = { ...first!, ...noOtherWork, restartCauses: new Map(causes) }
   const { name } = change.member

@@ -52,9 +52,13 @@ export const limitRollout = (
   const { stopAfter } = desired
   if (stopAfter === undefined || later.length > 0)
     return { changes: wanted, rollout: undefined, findings: [], warnings: [] }
-  const updated = wanted.filter((change) => !needsChange(change))
+  const updated = wanted.filter((change) => !needsChange(desired, change))
   const spared = updated.length === 0 ? observed.sparedMember : undefined
-  const pending = inRolloutOrder(desired, wanted.filter(needsChange), spared)
+  const pending = inRolloutOrder(
+    desired,
+    wanted.filter((change) => !updated.includes(change)),
+    spared,
+  )
   // Members that join later in the run count toward `stop-after`, so it can exceed the current members.
   const limit = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1)
   const heldBack = pending.slice(Math.max(0, limit - updated.length))
@@ -72,11 +76,15 @@ const namesOf = (changes: readonly MemberChange[]): readonly string[] =>
 
 const isStopped = ({ host }: MemberChange): boolean => host.service.activeState !== 'active'
 
-/** A stopped member with the requested files has the change, and only needs a start. */
-const needsChange = (change: MemberChange): boolean =>
-  change.restartCauses.has('release') ||
-  change.restartCauses.has('unit') ||
-  (change.restartCauses.size > 0 && !isStopped(change))
+/**
+ * A stopped member with the requested files has the change, and only needs a start. So does a member that
+ * runs the requested release, but would start another one: no limit holds that repair back.
+ */
+const needsChange = ({ release }: TargetState, change: MemberChange): boolean => {
+  const { restartCauses, version, down } = change
+  if (restartCauses.has('release')) return down || version !== release.version
+  return restartCauses.has('unit') || (restartCauses.size > 0 && !isStopped(change))
+}
 
 /**
  * Orders the members that still need the change.

@@ -63,6 +63,7 @@ const PART_OF_FIELD = {
   cancelRestore: 'every',
   allowDowngrade: 'every',
   stopAfter: 'every',
+  restartsOnlyCrashed: 'every',
   allowV2Loss: 'every',
   maxFsyncMs: 'every',
   maxSnapshotAgeMs: 'every',

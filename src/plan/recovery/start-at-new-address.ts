@@ -13,7 +13,7 @@ import { hostOf } from '../state/hosts.js'
 import type { MovedMember } from '../state/moved-members.js'
 import { hasDataForQuorum, findSurvivors } from '../state/survivors.js'
 import { installedVersion } from '../state/versions.js'
-import { unsafeStartFindings } from './stopped.js'
+import { unsafeStartFindings } from './unsafe-start.js'
 
 /**
  * Returns the stopped members whose units have another address or port than the inputs, as after a lost

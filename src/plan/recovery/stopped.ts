@@ -1,12 +1,9 @@
-/**
- * Decides whether stopped members can safely be started before any other work, and plans their start. Without
- * a quorum, each host's data is read from disk (`OfflineData`); its field `of` has the cluster and member ID.
- */
+/** Decides whether stopped members can safely be started before any other work, and plans their start. */
 import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { type Member, quorumOf, hasPeerAddress } from '../../cluster/member.js'
+import { type Member, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { clusterNamed, type Observed, type OfflineData } from '../../cluster/observed.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { toolPath, unitName } from '../../cluster/paths.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
@@ -27,103 +24,8 @@ import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember, membershipDifferences } from '../state/member-list.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from '../state/survivors.js'
-
-/**
- * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
- * member outside `hosts` may still serve.
- */
-export const unsafeStartFindings = (
-  survivors: Survivors,
-  { offlineData = [] }: Observed,
-): readonly Finding[] => {
-  const { otherClusters, answeringOutsiders, clusterId } = survivors
-  const rivalNames = membersOfRivalQuorum(survivors, offlineData)
-  const unknownNames = membersUnknownToOthers(survivors)
-  return [
-    ...otherClusters.map(({ member, of }) => ({
-      kind: 'data-of-other-cluster' as const,
-      about: aboutMembers(member),
-      problem: `has data of a different cluster, ${clusterNamed(of.clusterId)}, and the other hosts have data of ${clusterNamed(clusterId)}`,
-      next: 'leave its host out of hosts',
-    })),
-    ...answeringOutsiders.map((name) => ({
-      kind: 'unlisted-member-answers' as const,
-      about: aboutMembers(name),
-      problem:
-        'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
-      next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
-    })),
-    ...unknownNames.map((name) => ({
-      kind: 'data-of-unstarted-member' as const,
-      about: aboutMembers(name),
-      problem:
-        'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
-      next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
-    })),
-    ...when(rivalNames.length > 0, {
-      kind: 'split-cluster',
-      about: aboutMembers(...rivalNames),
-      problem: `could serve without ${survivors.votersWithData.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
-      next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
-    }),
-  ]
-}
-
-/**
- * Checks whether a host's data records that the member `memberId` has ever started. etcd 3.5.1 to 3.5.19
- * writes that only to the WAL, and 3.6 only to the database.
- */
-const recordsStartOf = ({ members, published: startedIds = [] }: OfflineData, memberId: string): boolean =>
-  startedIds.includes(memberId) ||
-  members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
-
-/**
- * Detects a cluster bootstrapped again with the same IDs (see checks/identity.ts). Returns the members
- * left from the first bootstrap: their data records that they started, and most other members' data does not.
- */
-const membersUnknownToOthers = ({ votersWithData }: Survivors): readonly string[] =>
-  votersWithData
-    .filter((candidate) => {
-      const { memberId } = candidate.of
-      // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
-      // peers are counted.
-      const peers = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId))
-      const sawStart = peers.filter((data) => recordsStartOf(data, memberId))
-      const missedStart = peers.filter((data) => !sawStart.includes(data))
-      // Members of the second bootstrap have recorded each other's start.
-      const knowEachOther = missedStart.every((one) =>
-        missedStart.every(({ of }) => recordsStartOf(one, of.memberId)),
-      )
-      return sawStart.includes(candidate) && knowEachOther && missedStart.length >= sawStart.length
-    })
-    .map(({ member }) => member)
-
-/**
- * Returns members that the newest data does not list, but that are a quorum of their own member list.
- * `--force-new-cluster` leaves such members behind; removing them one by one does not.
- */
-const membersOfRivalQuorum = (
-  { votersWithData, clusterId }: Survivors,
-  offlineData: readonly OfflineData[],
-): readonly string[] => {
-  const dropped = offlineData.filter(
-    (entry) => entry.of.clusterId === clusterId && !votersWithData.includes(entry),
-  )
-  const voterIds = ({ members }: OfflineData): string =>
-    members
-      .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
-      .sort()
-      .join()
-  return dropped
-    .filter((entry) => {
-      const voters = voterIds(entry).split(',')
-      const agreeing = dropped.filter(
-        (other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId),
-      )
-      return voters.includes(entry.of.memberId) && agreeing.length >= quorumOf(voters.length)
-    })
-    .map(({ member }) => member)
-}
+import { planReleaseForStart, whyNeedsOtherRelease } from './start-release.js'
+import { unsafeStartFindings } from './unsafe-start.js'
 
 export const startFindings = (
   requested: Desired,
@@ -135,14 +37,20 @@ export const startFindings = (
   // Without a unit, the data that was found may be that of another service.
   const conflicts = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
   const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host)
-  return blockers.length > 0
-    ? blockers
-    : [
-        ...(host.adopted
-          ? incompleteDataFindings(desired, host)
-          : memberIdentityFindings(desired, member, host, /* isListKnown */ true)),
-        ...checkHost({ desired, observed, host, tasks: new Set(['start'] as const) }),
-      ]
+  if (blockers.length > 0) return blockers
+  const release = planReleaseForStart(requested, observed, member)
+  return [
+    ...(host.adopted
+      ? incompleteDataFindings(desired, host)
+      : memberIdentityFindings(desired, member, host, /* isListKnown */ true)),
+    ...(release?.findings ?? []),
+    ...checkHost({
+      desired,
+      observed,
+      host,
+      tasks: new Set(['start', ...when(release !== undefined, 'install')] as const),
+    }),
+  ]
 }
 
 /** A member is started with its present service name, user and paths, which are in `adopted` if it is set. */
@@ -204,19 +112,23 @@ type StartDecision =
   | { readonly kind: 'blocked'; readonly plan: Plan }
 
 /**
- * Plans to start stopped members with their present files, before any other work. The plan is blocked if that
- * is unsafe. Returns undefined if none must be started first, or if that would not restore a lost quorum.
+ * Plans to start stopped members before any other work, with their present files if those can read their
+ * data. The plan is blocked if that is unsafe. Returns undefined if none must be started first, or if that
+ * would not restore a lost quorum.
  */
 export const planStart = (desired: Desired, observed: Observed, now: Date): Plan | undefined => {
   const decision = decideStart(desired, observed, now)
   if (decision?.kind !== 'start') return decision?.plan
   const { clusterId, members, reason } = decision
-  const stopped = members.map(({ name }) => ({ member: name, reason }))
+  const releases = members.map((member) => planReleaseForStart(desired, observed, member)?.work)
+  const stopped = members.map(({ name }, index) => releases[index]?.item ?? { member: name, reason })
+  const files = releases.flatMap((work) => work?.files ?? [])
   const warnings = alarmsAfterRepair(observed.cluster)
   return {
     kind: 'ready',
     clusterId,
-    units: [], // No systemd unit is rewritten.
+    units: releases.flatMap((work) => work?.unit ?? []),
+    ...(files.length > 0 && { files }),
     stages: planStages({ ...NO_WORK, desired, observed, stopped, skipsVerify: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
     shortSummary: `start ${count(members.length, 'stopped member')}`,
@@ -390,8 +302,9 @@ const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
 /**
  * Chooses stopped members of a running cluster that no rolling restart would start. These are inactive
  * adopted members (set up by another tool), and any stopped voter while restarts are blocked. For example, a
- * full database blocks restarts, and can be defragmented only once all members run. Other failed members are
- * left to the rolling restart, because they may need new files.
+ * full database blocks restarts, and can be defragmented only once all members run. A member whose release
+ * cannot read its data is chosen too, because a rolling restart would take it for one that awaits its
+ * upgrade. Other failed members are left to the rolling restart, because they may need new files.
  */
 const decideStartWithoutRestart = (
   desired: Desired,
@@ -407,7 +320,9 @@ const decideStartWithoutRestart = (
     const host = hostOf(observed, member)
     const isVoter = findListedMember(cluster, member.peerUrl)?.isLearner === false
     return (
-      (isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
+      (isBlocked ||
+        (host.adopted && host.service.activeState === 'inactive') ||
+        whyNeedsOtherRelease(desired, observed, host)) &&
       isVoter &&
       isStopped(host) &&
       unverifiedMemberFindings(observed, [member]).length === 0

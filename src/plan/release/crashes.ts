@@ -1,6 +1,6 @@
 /**
  * Stops a rollout if a member has crashed with its new version or settings. To continue anyway, the user
- * accepts the crash by running the restart operation.
+ * accepts the crash by restarting that member with the restart operation.
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -16,9 +16,11 @@ import { isDowngrade, lowestVersion } from '../../cluster/version.js'
 import { blockedIfAny } from '../blocked.js'
 import { aboutMembers, type Finding, type ReadyPlan, type RunRemedy, type UpgradePlan } from '../plan.js'
 import { membersIn, stagesBeforeReplan } from '../stage.js'
+import { hostOf } from '../state/hosts.js'
+import { whyStartIsUnsafe } from '../state/versions.js'
 import type { PlanWithTarget } from '../step.js'
 import {
-  membersRestartedFor,
+  membersWithNewVersion,
   membersWithSettingsToRollOut,
   hasFlagThatOthersLack,
 } from './staged-settings.js'
@@ -85,8 +87,8 @@ const asUpgradedMember = (
   const previous = upgrade && versionBeforeUpgrade(upgrade)
   if (upgrade && previous !== undefined) {
     // A crashed member that was replaced with the old version may be upgraded again, if `stop-after` spares
-    // all others.
-    const upgradesNoOther = membersRestartedFor(stages, 'release').every((name) => name === member)
+    // all others. But a scheduled deploy must not undo somebody's rollback.
+    const upgradesNoOther = membersWithNewVersion(plan).every((name) => name === member && !history.isUndone)
     if (rollout && upgradesNoOther) return undefined
     if (version === upgrade.to) return changedMember(previous)
     // The requested version may be the fix, so the crashes block only if all members run the crashed one.
@@ -155,25 +157,32 @@ const crashFindings = (
   if (readError !== undefined)
     return [{ kind: 'crashes-unknown', about, problem: readError, next: 'run again once its host responds' }]
   if (crashes === 0) return []
-  const problem = `etcd ${version} has crashed since ${change}: ${describeCrashes(history)}`
+  const what = history.isUndone
+    ? `etcd has crashed since the upgrade to ${version}, which was undone on its host`
+    : `etcd ${version} has crashed since ${change}`
+  const problem = `${what}: ${describeCrashes(history)}`
   return [{ kind: 'crashed-since-change', about, problem, ...crashRemedy(member, rollBack, plan, observed) }]
 }
 
 /**
  * Advises how to accept or undo a crash. `advice` is a run that comes first (`isFirst`), with the inputs in
- * `asBefore` set back. The restart operation needs every member to be up.
+ * `asBefore` set back. The restart operation needs every member to be up, and to start as it runs.
  */
 const crashRemedy = (member: string, rollBack: string, plan: ReadyPlan, observed: Observed): RunRemedy => {
   const next = crashAdvice(member, rollBack)
-  if (!isAnyStatusMissing(observed)) return { next, advice: ACCEPT_CRASH }
+  const whyUnsafe = whyStartIsUnsafe(observed, hostOf(observed, { name: member }))
+  const first = isAnyStatusMissing(observed)
+    ? 'start the members that are down'
+    : whyUnsafe && `repair ${member}, which ${whyUnsafe}`
+  if (first === undefined) return { next, advice: ACCEPT_CRASH }
   if (plan.completesUpgrade?.removed.length)
     return {
       next: `find the cause in the journal of ${member}; then roll back by ${rollBack} and removing stop-after, and repeat the upgrade once all members are up`,
       advice: { set: { 'stop-after': '' }, asBefore: ['version'], isFirst: true },
     }
   return {
-    next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
-    advice: { set: { 'stop-after': '1' }, isFirst: true },
+    next: `first deploy with stop-after 0 to ${first}; ${next}`,
+    advice: { set: { 'stop-after': '0' }, isFirst: true },
   }
 }
 

@@ -77,6 +77,11 @@ const versionsAfter = (
   if (kind === 'take-out' || kind === 'remove')
     return new Map([...before].filter(([name]) => !names.includes(name)))
   if (kind === 'force') return new Map([...before].filter(([name]) => names.includes(name)))
+  if (stage.kind === 'start')
+    return new Map([
+      ...before,
+      ...stage.items.flatMap((item) => (item.version ? [[item.member, item.version] as const] : [])),
+    ])
   if (kind === 'join')
     return withVersions(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
   // `roll` is a rolling restart. Members that `stop-after` leaves for a later run keep their version.
@@ -86,7 +91,7 @@ const versionsAfter = (
 }
 
 /** These stages start members with the binaries that they have. */
-const STARTING_STAGES: readonly StageKind[] = ['roll', 'start', 'restart', 'reboot', 'relocate']
+const STARTING_STAGES: readonly StageKind[] = ['roll', 'restart', 'reboot', 'relocate']
 
 /** Returns the minor upgrade that a step makes final, if any. */
 export const upgradeCompletedBy = (step: Step, observed: Observed): CompletedUpgrade | undefined => {

@@ -33,7 +33,16 @@ const membersRestartedForSettings = (stages: readonly Stage[]): readonly string[
     (member) => !membersRestartedFor(stages, 'release').includes(member),
   )
 
-type Step = Pick<ReadyPlan, 'stages' | 'rollout'>
+type Step = Pick<ReadyPlan, 'stages' | 'rollout' | 'upgrade'>
+
+/** Returns the members that a step gives another version. A package may have installed its binary already. */
+export const membersWithNewVersion = ({ stages, rollout, upgrade }: Step): readonly string[] =>
+  membersIn(stages, 'roll').filter(
+    (name) =>
+      membersRestartedFor(stages, 'release').includes(name) ||
+      (!rollout?.remaining.includes(name) &&
+        upgrade?.from.some(({ member, version }) => member === name && version !== upgrade.to)),
+  )
 
 const isStaged = ({ state }: SettingsHistory): boolean => state === 'staged'
 
@@ -131,7 +140,7 @@ export const followsUnrecordedEnd = (
 
 /** Returns what the journal records about the restart of a member. */
 export const changesToRecord = (plan: Step, observed: Observed, member: string): readonly RolloutChange[] => {
-  if (membersRestartedFor(plan.stages, 'release').includes(member)) return ['version']
+  if (membersWithNewVersion(plan).includes(member)) return ['version']
   if (!membersRestartedFor(plan.stages, 'unit').includes(member)) return []
   return [hasStagedSettings(plan, observed) ? 'staged-settings' : 'settings']
 }

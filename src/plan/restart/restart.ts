@@ -256,8 +256,11 @@ const summariseRestart = (
     const share = `${turns.length} of ${count(members.length, reboot ? 'host' : 'member')}`
     return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${clusterName}, one at a time${unknownClause}`
   }
+  const noNeed = reboot
+    ? `no host of ${clusterName} needs a reboot`
+    : `no member of ${clusterName} has a crash to accept`
   return stages.length === 0
-    ? `nothing to change: no host of ${clusterName} needs a reboot${unknownClause}`
+    ? `nothing to change: ${noNeed}${unknownClause}`
     : `finish ${membersIn(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${clusterName}: no member is left${unknownClause}`
 }
 

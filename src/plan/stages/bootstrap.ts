@@ -24,11 +24,20 @@ declare module '../stage.js' {
 /** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
 export const fetch: StageDefinition<'fetch'> = {
   kind: 'fetch',
-  description: 'Downloads the release and verifies its checksum.',
+  description:
+    'Downloads the release and verifies its checksum, unless a member returns to one that its host has.',
   label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
   writes: false,
   needsNoApproval: true,
-  plan: ({ desired, laterReleases, firstStartHosts, membership, changes, newLayoutHosts = [] }) => {
+  plan: ({
+    desired,
+    laterReleases,
+    firstStartHosts,
+    membership,
+    changes,
+    newLayoutHosts = [],
+    stopped = [],
+  }) => {
     const needingRelease = [
       ...[...firstStartHosts, ...newLayoutHosts, ...(membership?.firstStartHosts ?? [])].filter(needsRelease),
       ...changes.filter(
@@ -42,6 +51,7 @@ export const fetch: StageDefinition<'fetch'> = {
     )
     return [
       ...needingRelease.map(({ member }) => ({ member: member.name, version: desired.release.version })),
+      ...stopped.flatMap(({ member, version }) => (version === undefined ? [] : { member, version })),
       ...laterItems,
     ].map((item) => ({ ...item, reason: 'to this machine, where it is verified before anything is changed' }))
   },

@@ -17,7 +17,8 @@ declare module '../stage.js' {
     readonly tools: Item
     readonly certificates: Renewal
     readonly 'late-certificates': Renewal
-    readonly start: Item
+    /** `version` is a release that the member gets first; `unit` is set if it needs a drop-in for that. */
+    readonly start: Item & { readonly version?: string; readonly unit?: boolean }
     readonly snapshot: Item & Retention
     readonly staging: Item & { readonly parts: readonly RestartCause[] }
     readonly roll: RollingItem & { readonly parts: readonly RestartCause[] }
@@ -132,7 +133,8 @@ const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] =
 /** Stopped members start together, because none of them becomes ready without a quorum. */
 export const start: StageDefinition<'start'> = {
   kind: 'start',
-  description: 'Starts all stopped members whose data is intact, with their current configuration.',
+  description:
+    'Starts all stopped members whose data is intact. A member whose release cannot read that data gets another one first.',
   label: { mark: '~', action: 'start', noun: 'member' },
   writes: true,
   affectsMember: true,

@@ -5,7 +5,7 @@ import type { DirectoryMove } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange, MembershipChange } from '../changes.js'
 import type { Difference, Rollout, UpgradePlan } from '../plan.js'
-import type { Item } from '../stage.js'
+import type { Item, StageItems } from '../stage.js'
 import type { MovedMember } from '../state/moved-members.js'
 
 /** A member whose data or WAL must move to other directories. */
@@ -49,7 +49,7 @@ export interface PlannedWork {
   /** The member from which the cluster is rebuilt, and why it is that one. */
   readonly force?: { readonly survivor: string; readonly reason: string }
   /** Stopped members, each with the reason why it is started before anything else. */
-  readonly stopped?: readonly Item[]
+  readonly stopped?: readonly StageItems['start'][]
   /** Members that serve at another address than the member list has. */
   readonly listedAtOldAddress?: readonly MovedMember[]
   /** Members that get a new layout, and what is missing at its paths. */

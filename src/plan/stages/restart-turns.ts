@@ -6,6 +6,7 @@
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { MemberHistory } from '../../cluster/roll/history.js'
 import type { BootFacts, RestartMarker } from '../../cluster/roll/restarts.js'
 import type { TargetState } from '../../cluster/target.js'
 import { type Message, ofMember } from '../../message.js'
@@ -13,6 +14,7 @@ import { pendingEdits } from '../checks/edits.js'
 import { describeFrozen, frozenHostsToRestart } from '../checks/frozen.js'
 import type { RollingItem } from '../stage.js'
 import { hostOf } from '../state/hosts.js'
+import { releasesOf } from '../state/versions.js'
 
 export interface RestartTurn extends RollingItem {
   /** Set if the host is asked after `before-member` whether it needs a reboot, and is spared otherwise. */
@@ -51,9 +53,8 @@ export const unknownRebootNeedWarning = ({ member, need }: BootFacts): Message =
 export const describeEdits = (member: string, edits: readonly string[]): Message =>
   ofMember(member, `will start with edited settings, which no run can roll back: ${edits.join(', ')}`)
 
-export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
-  const from = cluster?.statuses?.find((status) => status.member === member)?.version
-  const to = binaries.etcd?.version
+export const pendingRelease = (observed: Observed, host: HostObserved) => {
+  const { running: from, next: to } = releasesOf(observed, host)
   return from && to && from !== to ? { from, to } : undefined
 }
 
@@ -68,6 +69,18 @@ const hasNewerFiles = (desired: TargetState, observed: Observed, member: Member)
   )
 }
 
+/**
+ * Returns the members whose crashes hold up a rollout. If the journals do not show which settings are staged,
+ * any crash with the present ones may do that.
+ */
+const crashedMembers = ({ histories = [], settingsHistories = [] }: Observed): readonly string[] => {
+  const crashedIn = (all: readonly MemberHistory[]): readonly string[] =>
+    all.flatMap(({ member, crashes = 0, unread }) => (crashes > 0 || unread !== undefined ? member : []))
+  const withSettings = (state: string) => settingsHistories.filter((history) => history.state === state)
+  const known = crashedIn([...histories, ...withSettings('staged')])
+  return known.length > 0 ? known : crashedIn(withSettings('unknown'))
+}
+
 /** Returns why a member is restarted or rebooted; undefined if it is skipped. */
 const planTurn = (
   desired: TargetState,
@@ -80,6 +93,8 @@ const planTurn = (
   const host = hostOf(observed, member)
   if (!reboot && frozenHostsToRestart(desired, observed).includes(host))
     return { turn: 'first', reason: describeFrozen(host) }
+  if (desired.restartsOnlyCrashed)
+    return crashedMembers(observed).includes(member.name) ? { reason: 'to accept its crash' } : undefined
   // After a failed restart, people may edit the files of all members, including those already restarted.
   const isDone = wasRestarted(facts) && (reboot !== undefined || !hasNewerFiles(desired, observed, member))
   if (reboot?.when !== 'needed')

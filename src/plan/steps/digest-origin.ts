@@ -34,6 +34,6 @@ const otherInputs = (request: RunRequest): object => {
     removals: [request.removeOldDataMs, request.destroy?.removeData],
     reboot: request.reboot?.when,
     defrag: request.defrag,
-    stopAfter: restore ? undefined : request.stopAfter,
+    stopAfter: restore ? undefined : (request.stopAfter ?? request.restartsOnlyCrashed),
   }
 }

@@ -47,7 +47,7 @@ const planAndShow = async (observation: Observation): Promise<Decision> => {
   const decision = await observation.run.group('Plan', async () =>
     approveStep(observation, await planStep(observation)),
   )
-  await requireDeployToPass(observation.run, observation.observed, decision.plan)
+  await requireDeployToPass(observation, decision.plan)
   return decision
 }
 

@@ -17,14 +17,15 @@ import { allStages, type ReadyPlan } from '../../plan/plan.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
 import { membersWithNewCertificate } from '../../plan/stages/planners.js'
 import { runsWithoutCa } from '../../plan/state/adopted.js'
-import { hostOf } from '../../plan/state/hosts.js'
 import { workFingerprint } from '../../plan/steps/digest.js'
 import { loadExecutors } from '../load-executors.js'
+import type { Observation } from '../observation.js'
 import type { Run } from '../run.js'
 import { testsCertificateLogins } from './credentials.js'
 
 /** Makes a run that only plans fail wherever the deploy would. Throws Failure. */
-export const requireDeployToPass = async (run: Run, observed: Observed, plan: ReadyPlan): Promise<void> => {
+export const requireDeployToPass = async (observation: Observation, plan: ReadyPlan): Promise<void> => {
+  const { run, observed } = observation
   requireCaInputs(run, observed, allStages(plan))
   const { missingKeyWarning } = run.inputs
   if (missingKeyWarning && needsSigner(run, observed.hosts, allStages(plan)))
@@ -32,7 +33,7 @@ export const requireDeployToPass = async (run: Run, observed: Observed, plan: Re
   requireNoAlarms(observed, plan)
   if (membersIn(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
     for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
-  await prefetchReleases(run, plan, { observed, next: [], state: NOTHING_CHANGED })
+  await prefetchReleases(observation, plan, { next: [], state: NOTHING_CHANGED })
 }
 
 /** Stages that finish work which blocks `defrag`, and which cannot be left to a rollback timer. */
@@ -58,27 +59,27 @@ export const requireNoAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPla
 }
 
 /**
- * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
+ * Fetches and checks the releases that any step of a plan needs. Leaves out those that the
  * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
  */
 export const prefetchReleases = async (
-  run: Run,
+  { run, observed, sites }: Observation,
   plan: ReadyPlan,
-  { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: StateFacts },
+  { next, state }: { next: readonly Stage[]; state: StateFacts },
 ): Promise<void> => {
-  const archivesIn = (stages: readonly Stage[]) =>
-    stages
-      .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
-      .map(({ member, version }) => ({ version, machine: hostOf(observed, { name: member }).machine }))
-  const fetched = archivesIn(next)
-  const archives = archivesIn(allStages(plan)).filter(
-    ({ version, machine }) =>
-      !fetched.some((other) => other.version === version && other.machine === machine),
+  const itemsIn = (stages: readonly Stage[]) =>
+    stages.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+  const stages = allStages(plan)
+  const items = itemsIn(stages).filter(
+    ({ member, version }) =>
+      !itemsIn(next).some((other) => other.member === member && other.version === version),
   )
-  if (archives.length === 0) return
-  const fileProvider = (await loadExecutors()).createFileProvider(run)
+  if (items.length === 0) return
+  const { createFileProvider, fetchRelease } = await loadExecutors()
+  const request = { desired: run.desired, observed, plan: { stages }, fileProvider: createFileProvider(run) }
+  const siteOf = (name: string) => sites.find(({ member }) => member === name)!
   await run.group('Check the releases', () =>
-    Promise.all(archives.map(({ machine, version }) => fileProvider.archiveFor(machine, version))).catch(
+    Promise.all(items.map(({ member, version }) => fetchRelease(request, siteOf(member), version))).catch(
       (error: unknown) => {
         throw withState(error, state)
       },

@@ -91,8 +91,7 @@ export const newStepApplier = (): ApplyStep => {
     requireProgress(stages)
     requireCaInputs(observation.run, observed, allStages(plan))
     // A printed plan is a new one, so the etcd releases that it needs have not been downloaded yet.
-    if (wasPlanPrinted)
-      await prefetchReleases(observation.run, plan, { observed, next: stages, state: unchangedState })
+    if (wasPlanPrinted) await prefetchReleases(observation, plan, { next: stages, state: unchangedState })
 
     const run = withDesired(observation.run, target)
     const sites = sitesForStep(observation.sites, { target, stages, observed })

@@ -28,21 +28,23 @@ import { type Run, withDesired } from '../run.js'
 
 /**
  * Returns `observed` with each member's history of starts and crashes, if an upgrade is unfinished or
- * `draft`, the plan made without histories, changes versions or settings or removes a member.
+ * `draft`, the plan made without histories, changes versions or settings or removes a member. Without a
+ * draft, it always reads them.
  */
 export const withMemberHistories = async (
   observed: Observed,
   sites: readonly Site[],
-  previous: ReadyPlan | undefined,
-  draft: Plan,
+  previous?: ReadyPlan,
+  draft?: Plan,
 ): Promise<Observed> => {
   const versions = memberVersions(observed)
   // If the last member on the old version is lost, only the plan shows that the others have been upgraded.
-  const [upgrade] = draft.kind === 'ready' ? completedUpgrades(stepsIn(draft)) : []
+  const [upgrade] = draft?.kind === 'ready' ? completedUpgrades(stepsIn(draft)) : []
   const isUpgraded = (version: string): boolean =>
     versions.some((other) => isDowngrade([version], other.version)) ||
     (upgrade !== undefined && !upgrade.isMinorGuessed && compareMinors(version, `${upgrade.from}.0`) > 0)
-  if (!versions.some(({ version }) => isUpgraded(version)) && !dependsOnHistories(draft)) return observed
+  if (draft && !versions.some(({ version }) => isUpgraded(version)) && !dependsOnHistories(draft))
+    return observed
   const replies = await Promise.all(
     versions.flatMap(({ member, version }) =>
       sites.filter((site) => site.member === member).map((site) => readHistory(site, version)),
@@ -59,7 +61,7 @@ export const withMemberHistories = async (
   const hasData = ({ member }: MemberHistory): boolean =>
     observed.hosts.some((host) => host.member === member && (host.hasMemberData || ourMemberHoldsData(host)))
   // A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
-  const joining = draft.kind === 'ready' ? membersIn(allStages(draft), 'join') : []
+  const joining = draft?.kind === 'ready' ? membersIn(allStages(draft), 'join') : []
   const settingsHistories = replies
     .map(({ settings }) => settings)
     .filter((history) => hasData(history) || (history.state === 'staged' && joining.includes(history.member)))

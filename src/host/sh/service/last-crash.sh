@@ -10,5 +10,7 @@ id=$(timeout 10 journalctl --no-pager --quiet --boot --output=export --lines=1 _
   MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c MESSAGE_ID=5eb03494b6584870a536b337290809b3 2>/dev/null |
   LC_ALL=C sed -n 's/^INVOCATION_ID=\([0-9a-f]\{32\}\)$/\1/p')
 [ -n "$id" ] || exit 0
+# etcd's last lines may not have reached the journal yet.
+timeout 5 journalctl --sync 2>/dev/null || :
 # The 0 stands for the PID, which is unknown.
 journal_of_start "$1" "$id" 0 timeout 15

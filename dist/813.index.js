@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 799;
-exports.ids = [799];
+exports.id = 813;
+exports.ids = [813];
 exports.modules = {
 
 /***/ 98655:
@@ -754,7 +754,7 @@ const otherInputs = (request) => {
 		removals: [request.removeOldDataMs, request.destroy?.removeData],
 		reboot: request.reboot?.when,
 		defrag: request.defrag,
-		stopAfter: restore ? undefined : request.stopAfter,
+		stopAfter: restore ? undefined : (request.stopAfter ?? request.restartsOnlyCrashed),
 	};
 };
 
@@ -1046,6 +1046,140 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 
 /***/ }),
 
+/***/ 89183:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   X: function() { return /* binding */ withMemberHistories; },
+/* harmony export */   p: function() { return /* binding */ showUpgradeEvidence; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _health_finding_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(91071);
+/* harmony import */ var _host_start_history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33555);
+/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66128);
+/* harmony import */ var _plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21745);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(74445);
+/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+/* harmony import */ var _plan_state_versions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80572);
+/* harmony import */ var _report_upgrade_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92694);
+/* harmony import */ var _health_check_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94517);
+/* harmony import */ var _health_host_collector_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46902);
+/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
+// A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
+// gathers the evidence for continuing it: whether the updated members have crashed, and their health.
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const withMemberHistories = async (observed, sites, previous, draft) => {
+	const versions = memberVersions(observed);
+	// If the last member on the old version is lost, only the plan shows that the others have been upgraded.
+	const [upgrade] = draft?.kind === 'ready' ? (0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_4__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .stepsIn */ .FZ)(draft)) : [];
+	const isUpgraded = (version) => versions.some((other) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([version], other.version)) ||
+		(upgrade !== undefined && !upgrade.isMinorGuessed && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .compareMinors */ .I2)(version, `${upgrade.from}.0`) > 0);
+	if (draft && !versions.some(({ version }) => isUpgraded(version)) && !dependsOnHistories(draft))
+		return observed;
+	const replies = await Promise.all(versions.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readHistory(site, version))));
+	// Keeps the history of an upgraded member, and that of a version that crashed and no longer runs.
+	const histories = replies
+		.map(({ release }) => release)
+		.filter(({ member, version, crashes = 0 }) => versions.some((current) => current.member === member && current.version === version)
+		? isUpgraded(version) || version === previous?.upgrade?.to
+		: crashes > 0);
+	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && (host.hasMemberData || (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .ourMemberHoldsData */ .fm)(host)));
+	// A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
+	const joining = draft?.kind === 'ready' ? (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_12__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .allStages */ .Dk)(draft), 'join') : [];
+	const settingsHistories = replies
+		.map(({ settings }) => settings)
+		.filter((history) => hasData(history) || (history.state === 'staged' && joining.includes(history.member)));
+	return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories };
+};
+const dependsOnHistories = (plan) => plan.kind === 'ready' &&
+	[
+		...(plan.remaining ?? []),
+		...(0,_plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .membersRestartedFor */ .vz)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .allStages */ .Dk)(plan), 'release'),
+		...(0,_plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .membersWithNewUnit */ ._c)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .allStages */ .Dk)(plan)),
+		...(0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_12__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .allStages */ .Dk)(plan), 'remove'),
+	].length > 0;
+const readHistory = (site, version) => (0,_host_start_history_js__WEBPACK_IMPORTED_MODULE_2__/* .readMemberHistory */ .D3)(site, version).catch((error) => {
+	const release = { member: site.member, version, unread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorClause */ .Y7)(error) };
+	return { release, settings: { ...release, state: 'unknown' } };
+});
+const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,_plan_state_versions_js__WEBPACK_IMPORTED_MODULE_13__/* .currentVersionOf */ .dd)(host, cluster) }));
+const showUpgradeEvidence = async (run, sites, observed, draft) => {
+	const pending = draft.kind === 'ready'
+		? [...(0,_plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .membersRestartedFor */ .vz)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .allStages */ .Dk)(draft), 'unit'), ...(draft.remaining ?? [])]
+		: [];
+	const histories = observed.histories ?? (0,_plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .historiesOfUpdatedMembers */ .CM)(observed, pending);
+	if (histories.length === 0)
+		return;
+	const { desired } = run;
+	const members = currentMembers(desired, observed);
+	const singleCheck = (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .withDesired */ .Be)(run, {
+		...desired,
+		members,
+		operation: 'health',
+		mode: 'do',
+		health: { ...desired.health, timeoutMs: 0 },
+	});
+	const memberSites = sites.filter(({ member }) => members.some(({ name }) => name === member));
+	const resultOrError = await (0,_health_check_js__WEBPACK_IMPORTED_MODULE_8__/* .assessHealth */ .XH)(singleCheck, (0,_health_host_collector_js__WEBPACK_IMPORTED_MODULE_9__/* .hostCollector */ .k)(singleCheck, memberSites)).catch((error) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorClause */ .Y7)(error));
+	run.signal.throwIfAborted();
+	const evidence = memberVersions(observed).map(({ member, version }) => ({
+		member,
+		version,
+		// Without histories of a version change, the rollout is one of settings.
+		...(observed.histories === undefined && { ofSettings: true }),
+		history: histories.find((history) => history.member === member),
+		...healthOf(member, resultOrError),
+	}));
+	run.progress.upgradeEvidence = evidence;
+	for (const line of (0,_report_upgrade_evidence_js__WEBPACK_IMPORTED_MODULE_7__/* .evidenceLines */ .p)(evidence))
+		run.ci.info(line);
+};
+const currentMembers = (desired, { hosts, cluster }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+	const host = hosts.find((candidate) => candidate.member === member.name);
+	const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
+	return isListed ? (host ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .atCurrentAddress */ .D2)(member, host) : member) : [];
+});
+const healthOf = (member, resultOrError) => {
+	if (typeof resultOrError === 'string')
+		return { findings: [`not checked: ${resultOrError}`] };
+	const { findings, endpoints } = resultOrError.verdict;
+	const endpoint = endpoints.find(({ name }) => name === member);
+	if (endpoint === undefined)
+		return { findings: ['not checked: it is not in the member list'] };
+	const metrics = resultOrError.readings.members?.[endpoints.indexOf(endpoint)]?.metrics;
+	return {
+		findings: findings
+			// An unfinished upgrade and a past outage say nothing about the release. Crashes have their own column.
+			.filter(({ kind }) => kind !== 'cluster-version' && kind !== 'recent-outage')
+			.filter(({ members }) => members.length === 0 || members.includes(member))
+			.map(_health_finding_js__WEBPACK_IMPORTED_MODULE_15__/* .causeWithEvidence */ .tw),
+		latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
+		memoryBytes: metrics?.ok ? metrics.value.memoryBytes : undefined,
+	};
+};
+
+
+/***/ }),
+
 /***/ 14975:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1060,7 +1194,7 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 /* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(92767);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80730);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77106);
 /* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88512);
 /* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
@@ -1214,4 +1348,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2d3b3a61e19b6ca0df4b534ba306796b646270910d62aaf9aed141e9c7c2e4a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');
