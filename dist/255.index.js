@@ -117,8 +117,8 @@ var cluster_version = __webpack_require__(98898);
 var releases_release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
 var staged_settings = __webpack_require__(21745);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/apply/release-on-host.ts
@@ -132,17 +132,18 @@ var versions = __webpack_require__(80572);
 const findReleaseOnHost = async (request, site, version) => {
 	if (!returnsTo(request, site.member, version))
 		return undefined;
-	const host = (0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member });
+	const host = (0,state_hosts/* hostOf */.w)(request.observed, { name: site.member });
 	const wanted = { binDir: site.layout.binDir, version };
 	const kept = chooseKeptRelease(await (0,host_release/* listKeptReleases */.vq)(site, wanted), request.desired, version, host.machine);
-	const etcd = (0,adopted/* otherToolsBinary */.B)(host, version);
+	const { foreignBinary } = (0,installation/* installationOn */.ae)(host);
+	const etcd = foreignBinary?.version === version ? foreignBinary.path : undefined;
 	if (kept || etcd === undefined)
 		return kept;
 	const sha256 = await (0,host_release/* copyRelease */.nT)(site, { ...wanted, etcd }, 'check');
 	return sha256 === undefined ? undefined : { ...wanted, sha256, etcd };
 };
 const returnsTo = ({ observed, plan: { stages } }, member, version) => {
-	const current = (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, { name: member }), observed.cluster);
+	const current = (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w)(observed, { name: member }), observed.cluster);
 	return (stages.some((stage) => stage.kind === 'start' && stage.items.some((item) => item.member === member)) ||
 		((0,staged_settings/* membersRestartedFor */.vz)(stages, 'release').includes(member) &&
 			(version === current || (0,cluster_version/* isDowngrade */.qk)([current], version))));
@@ -172,7 +173,7 @@ const flagsToTry = ({ text, flags }) => flags?.map(({ name, value }) => `--${nam
 const fetchRelease = async (request, site, version) => {
 	if (await findReleaseOnHost(request, site, version))
 		return;
-	await request.fileProvider.archiveFor((0,state_hosts/* hostOf */.w4)(request.observed, { name: site.member }).machine, version);
+	await request.fileProvider.archiveFor((0,state_hosts/* hostOf */.w)(request.observed, { name: site.member }).machine, version);
 };
 const MIN_UPLOAD_BYTES_PER_S = 50_000;
 const sendRelease = async (context, host, { isMissing = false, version = context.desired.release.version } = {}) => {
@@ -2576,11 +2577,14 @@ var risks = __webpack_require__(49689);
 
 
 
-const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
+
+const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some((host) => host.member === name &&
+	host.unconfirmed &&
+	(0,drop_in_text/* readDropIn */.zO)((0,installation/* installationOn */.ae)(host).dropInText ?? '').tls?.step === 'peers');
 const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
 const isInNextStage = (plan, name) => plan.rollout ? isHeldBack(plan, name) : plan.remaining?.includes(name) === false;
 const versionAfter = ({ desired: { release }, observed, plan }, member) => release.isRetained || isHeldBack(plan, member.name)
-	? (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, member), observed.cluster)
+	? (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w)(observed, member), observed.cluster)
 	: release.version;
 const otherListedIds = (members, { cluster }) => (cluster?.members ?? [])
 	.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
@@ -2609,7 +2613,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			...addressChange(member),
 			name: member.name,
 			isVoter: isVoter(observed, member),
-			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
+			wasDown: (0,state_hosts/* isMemberDown */.R)(observed, member),
 			linksFixedByRestart: (0,links/* linksFixedByRestartOf */.Zw)((0,request/* withLayouts */.E)(desired), observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)((0,request/* withLayouts */.E)(desired), member.name),
@@ -2652,7 +2656,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 			isVoter: isVoter(observed, member),
 			version: '',
 			needsChange: renewal !== undefined,
-			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
+			wasDown: (0,state_hosts/* isMemberDown */.R)(observed, member),
 			isCertRejected: renewal?.cutOff ?? false,
 			unconfirmed: hasUnconfirmedChangeOn(observed, name),
 			...outdatedListField(observed, name),
@@ -2692,7 +2696,7 @@ const memberTask = ({ desired, observed }, kind, { staying, changing }) => {
 				name: member.name,
 				...joinOrLeave,
 				isVoter: kind !== 'join' && isVoter(observed, member),
-				version: kind === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
+				version: kind === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w)(observed, member), version) : stayingVersion,
 				needsChange: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(kind === 'join' ? {} : outdatedListField(observed, member.name)),
@@ -2708,7 +2712,7 @@ const clusterFields = (observed) => ({
 	minorUpgrade: false,
 });
 const processAtPlanField = (observed, name) => {
-	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w4)(observed, { name }).service;
+	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w)(observed, { name }).service;
 	return { processAtPlan: { pid, restarts } };
 };
 const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name)
@@ -3228,7 +3232,7 @@ const prepareHosts = async (items, context) => {
 				await (0,files/* ensureDirectories */.m5)(site);
 			// A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
 			// release.
-			const isMissing = isPlanned(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w4)(observed, member).binDir?.exists === false;
+			const isMissing = isPlanned(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w)(observed, member).binDir?.exists === false;
 			release = await sendRelease(context, host, { isMissing });
 		});
 		const installsCertificates = isPlanned(host, 'place-certificates');
@@ -3251,7 +3255,7 @@ const prepareHosts = async (items, context) => {
 				await unitWritten;
 			if (!release)
 				return;
-			const kept = (0,file_ownership/* reusableTools */.rQ)(site.layout, release.version, (0,state_hosts/* hostOf */.w4)(observed, member));
+			const kept = (0,file_ownership/* reusableTools */.rQ)(site.layout, release.version, (0,state_hosts/* hostOf */.w)(observed, member));
 			await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release }, kept);
 		};
 		await (0,apply_context/* awaitAll */.AV)([
@@ -3286,7 +3290,7 @@ const PREPARATIONS = {
 			say(`${member.name}: the files of its failed start are kept in ${path}`);
 	},
 	'remove-old-unit': async ({ observed, say }, { member, site }) => {
-		for (const unit of (0,retired_units/* replacedUnits */.M)(site.layout, member, (0,state_hosts/* hostOf */.w4)(observed, member))) {
+		for (const unit of (0,retired_units/* replacedUnits */.M)(site.layout, member, (0,state_hosts/* hostOf */.w)(observed, member))) {
 			const hidden = await (0,files/* removeRetiredUnit */.g7)(site, unit);
 			say(`${member.name}: ${hidden ? `kept ${unit}, because it hides ${hidden}` : `removed ${unit}`}`);
 		}
@@ -3294,7 +3298,7 @@ const PREPARATIONS = {
 	'place-certificates': withDurationLogged('install certificates', async ({ desired, observed, fileProvider }, { member, site }) => {
 		const [ca, pair] = [desired.certificates.caPem, await fileProvider.certificateFor(member)];
 		// Other software may read the same CA file, so it keeps its bytes, owner and mode.
-		const keepsCa = (0,file_ownership/* hasReusableCaFile */.Wg)(site.layout, ca, (0,state_hosts/* hostOf */.w4)(observed, member));
+		const keepsCa = (0,file_ownership/* hasReusableCaFile */.Wg)(site.layout, ca, (0,state_hosts/* hostOf */.w)(observed, member));
 		await (0,staged_files/* putMemberFiles */.Zd)(site, keepsCa ? { pair } : { ca, pair });
 	}),
 	'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
@@ -3490,7 +3494,7 @@ const startStoppedMembers = async (items, context) => {
 	// The members start with their existing units, whatever ports the inputs request.
 	const starting = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => ({
 		...host,
-		member: (0,settings_settings/* atAddressIn */.nK)((0,settings_settings/* unitSettings */.Ys)((0,state_hosts/* hostOf */.w4)(observed, host.member)), host.member),
+		member: (0,settings_settings/* atAddressIn */.nK)((0,settings_settings/* unitSettings */.Ys)((0,state_hosts/* hostOf */.w)(observed, host.member)), host.member),
 	}));
 	say(`starting ${(0,apply_context/* namesOfHosts */.Z2)(starting)}`);
 	const startErrors = new Map();
@@ -3569,13 +3573,13 @@ const readStartState = async (host, startError) => {
 const hasEnded = ({ activeState, subState }) => activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart');
 const servingHosts = async ({ observed, hosts: all }, hosts) => {
 	const serve = await Promise.all(hosts.map(async ({ member, site }) => {
-		const { binaries, adopted } = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const { binaries, adopted } = (0,state_hosts/* hostOf */.w)(observed, member);
 		// The next step installs etcdctl.
 		if (!binaries.etcdctl && !adopted)
 			return true;
 		const queryFrom = binaries.etcdctl
 			? site
-			: (all.find((host) => (0,state_hosts/* hostOf */.w4)(observed, host.member).binaries.etcdctl)?.site ?? site);
+			: (all.find((host) => (0,state_hosts/* hostOf */.w)(observed, host.member).binaries.etcdctl)?.site ?? site);
 		const access = { endpoint: member.clientUrl, commandTimeoutMs: start_ANSWER_MS };
 		const answer = await (0,query/* queryEndpoint */._L)({ run: (0,etcdctl/* etcdctlOn */.z$)(queryFrom), access }, query/* HEALTH */.Pg);
 		return answer.ok && readSucceeded(answer.value);
@@ -3622,7 +3626,7 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
 
 const cancelRestore = async (items, context) => {
 	const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
-		const observed = (0,state_hosts/* hostOf */.w4)(context.observed, host.member);
+		const observed = (0,state_hosts/* hostOf */.w)(context.observed, host.member);
 		const beforeRestore = observed.unfinishedRestore ?? { suffix: '', wasRunning: false };
 		return {
 			...host,
@@ -4423,7 +4427,7 @@ var certificates = __webpack_require__(39175);
 
 
 
-const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)((0,request/* withLayouts */.E)(desired), (0,state_hosts/* hostOf */.w4)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
+const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)((0,request/* withLayouts */.E)(desired), (0,state_hosts/* hostOf */.w)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
 	role,
 	keyPath: key.path,
 	certificatePath: certificate.path,
@@ -4862,7 +4866,7 @@ const membersToQuery = (context, items) => items.map(({ member: name }) => {
 const hostOfMemberNamed = ({ hosts }, name) => hosts.find(({ member }) => member.name === name);
 const cleanupSiteOf = (context, name) => context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site;
 const withDataInUse = ({ observed }, site) => {
-	const current = site.discovery ? undefined : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
+	const current = site.discovery ? undefined : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
 	const dataDir = current?.holdsData ? current.dataDir : undefined;
 	return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
 };
@@ -5051,10 +5055,11 @@ const rateSandbox = async (site) => {
 	return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown';
 };
 
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 ;// CONCATENATED MODULE: ./src/apply/stages/new-layout.ts
-
 
 
 
@@ -5076,9 +5081,7 @@ const prepareNewLayout = async (items, context) => {
 };
 const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => {
 	const [{ layout }, { release }] = [site, desired];
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-	if (!(0,adopted/* isAdopted */.YP)(host))
-		throw new Error(`${member.name} has no layout to leave`);
+	const host = (0,adopted/* adoptedHostOf */.nU)(observed, member);
 	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags: flagsToTry(unit()) });
 	await stageUnitMigration(site, {
 		from: host.adopted.layout,
@@ -5224,7 +5227,7 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierR
 	// The snapshot's record stores `snapshot-keep`, so that a run that omits the input retains its value.
 	const keep = isKeepOmitted ? earlierRetention : { count, time: startedAt.toISOString() };
 	const record = { takenBy: desired.operation, ...(keep && { keep }) };
-	const reserve = (0,space/* reserveBesideSnapshots */.id)((0,state_hosts/* hostOf */.w4)(context.observed, member), answer.value.dbSize);
+	const reserve = (0,space/* reserveBesideSnapshots */.id)((0,state_hosts/* hostOf */.w)(context.observed, member), answer.value.dbSize);
 	const request = { dir, verify, reserve, compared, record, pathsToDelete: deletes.map(({ path }) => path) };
 	const taken = await takeSnapshot(source, request, startedAt);
 	activity.clear(snapshot_PROGRESS_KEY);
@@ -6572,7 +6575,7 @@ const writeFirstStartFiles = ({ site }, { layout }, { dropIn, settings }) => {
 			path: paths.settings,
 			mode: '640',
 			owner: 'root',
-			group: layout.adopted?.serviceGroup ?? '',
+			group: (0,cluster_paths/* serviceGroupOf */._h)(layout),
 			content: settings,
 		},
 		{ path: paths.dropIn, mode: '644', owner: 'root', group: 'root', content: dropIn },
@@ -6612,6 +6615,7 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 // The stages that change the membership: add and remove members, retire removed ones (disable the service and
 // rename the data), and rebuild a cluster from one member. A host's planned unit has an `adoptedSetup` if the
 // member follows the layout (unit, paths and user) of another tool, which installed the cluster.
+
 
 
 
@@ -6699,9 +6703,11 @@ const retireRemovedMembers = async (items, context) => {
 };
 const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
-	const facts = (0,state_hosts/* hostOf */.w4)(observed, host.member);
+	const facts = (0,state_hosts/* hostOf */.w)(observed, host.member);
 	// A leaving member stays in its old layout when the others move to a new one.
-	const layout = !facts.adopted && (0,current_member/* ourMemberHoldsData */.fm)(facts) ? (0,bootstrap_evidence/* layoutInUnit */.CR)((0,request/* withLayouts */.E)(desired), facts) : host.site.layout;
+	const layout = (0,current_member/* ourMemberHoldsData */.fm)(facts)
+		? (0,installation/* layoutOn */.Ob)(facts, (0,bootstrap_evidence/* layoutInUnit */.CR)((0,request/* withLayouts */.E)(desired), facts))
+		: host.site.layout;
 	const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
 	for (const path of paths)
 		say(`${host.member.name}: the data of member ${id} is kept in ${path}`);
@@ -6999,7 +7005,7 @@ const relocateMemberData = async (context, host, moves) => {
 };
 const resolveEarlierChanges = async (items, context) => {
 	const { observed, say, activity } = context;
-	const interrupted = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).isMovingData);
+	const interrupted = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w)(observed, host.member).isMovingData);
 	if (interrupted.length === 0)
 		return resolveUnconfirmedChanges(items, context);
 	for (const { host } of interrupted) {
@@ -7283,7 +7289,7 @@ const needsRestartAfterHook = async (context, { member, ifNeeded, edits: planned
 		return false;
 	const obstacles = [
 		...(0,start_obstacles/* restartObstacleFindings */.b)((0,request/* withLayouts */.E)(desired), observed, member, new Date()),
-		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
+		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), facts),
 	];
 	const desiredMember = desired.members.find(({ name }) => name === member);
 	// The restart also applies manual edits of etcd's settings, which the hook may have made since the plan.
@@ -7418,6 +7424,7 @@ var old_cluster = __webpack_require__(22552);
 
 
 
+
 const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,bootstrap_evidence/* hasRetiredUnit */.YC)(host);
 const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 	const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }));
@@ -7427,7 +7434,7 @@ const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 const installedRelease = ({ desired, observed }, snapshot) => {
 	// A destroy removes the unit, but leaves the release that ran the renamed data directory ("old data").
 	const ranOldData = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
-	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
+	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
 	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
 		const version = binaries.etcd?.version;
 		return version && (service.unit !== undefined || ranOldData(version)) ? version : [];
@@ -7444,7 +7451,7 @@ const restoreVersion = (situation, snapshot) => {
 	const wouldUpgrade = minor === minorBeforeRestore(situation, snapshot) &&
 		minor in upgrade_rules/* BEST_PATCH */.Gd &&
 		(0,cluster_version/* compareMinors */.I2)(installed, `${minor}.0`) > 0 &&
-		!situation.observed.hosts.some(({ adopted }) => adopted?.program.version === installed);
+		!situation.observed.hosts.some((host) => (0,installation/* installationOn */.ae)(host).foreignBinary?.version === installed);
 	// In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
 	// Its release would complete the upgrade.
 	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
@@ -7584,7 +7591,7 @@ const temporaryCopies = ({ stateDir: fact }, size) => ({
 const shortagesOn = ({ desired, observed }, member, copies, tasks = []) => (0,space/* shortages */.JM)({
 	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 	observed,
-	host: (0,state_hosts/* hostOf */.w4)(observed, member),
+	host: (0,state_hosts/* hostOf */.w)(observed, member),
 	tasks: new Set(tasks),
 	copies,
 }, 'free up space there');
@@ -7592,7 +7599,7 @@ const isStoppedCluster = ({ hosts }) => hosts.some(({ hasMemberData }) => hasMem
 	hosts.filter(({ service }) => service.activeState === 'active').length < (0,cluster_member/* quorumOf */.NI)(hosts.length);
 const restoreSpaceFindings = (situation, member, { size }, installsRelease) => {
 	const { layout, snapshot, members } = (0,cluster_desired/* desiredFor */.ER)(situation.desired, member);
-	const host = (0,state_hosts/* hostOf */.w4)(situation.observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(situation.observed, member);
 	const isFirst = member.name === members[0].name;
 	// The new data of an interrupted restore is deleted first, so it counts as free.
 	const leftoverBytes = situation.hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0;
@@ -7620,7 +7627,7 @@ const restoreSpaceFindings = (situation, member, { size }, installsRelease) => {
 };
 const databaseOf = ({ cluster }, name) => cluster?.statuses?.find(({ member }) => member === name)?.dbSize ?? 0;
 const openSnapshotSpaceFindings = (desired, observed, member, { size }, installsRelease) => {
-	const { file, etcd } = temporaryCopies((0,state_hosts/* hostOf */.w4)(observed, member), size);
+	const { file, etcd } = temporaryCopies((0,state_hosts/* hostOf */.w)(observed, member), size);
 	const copies = { steps: [[file, etcd]], dbSize: databaseOf(observed, member.name) };
 	const findings = shortagesOn({ desired, observed }, member, copies, (0,plan_findings/* when */.z)(installsRelease, 'install'));
 	return (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings);
@@ -7669,7 +7676,7 @@ const hasOutdatedRetiredUnit = ({ layout }, host) => (0,bootstrap_evidence/* has
 	(nextStartValue(host, 'data-dir') !== layout.dataDir ||
 		(nextStartValue(host, 'wal-dir') ?? '') !== (0,cluster_paths/* walDirFlag */.iE)(layout));
 const planRestoredHost = ({ desired, observed }, member, now) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	const currentUnit = host.service.unit?.text ?? '';
 	const unchanged = { member, host, unit: currentUnit, quota: (0,settings_quota/* quotaFor */.Sv)(nextStartValue(host, settings_quota/* QUOTA_FLAG */.EM)) };
 	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted) {
@@ -7725,6 +7732,8 @@ const certificateFindings = ({ certificates, mode }, hosts) => {
 		};
 	});
 };
+const isUnprepared = (desired, { member, host, differences }) => differences.length > 0 ||
+	(!(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0);
 const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap((host) => {
 	const { member, container, adopted } = host;
 	return (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member), [
@@ -7743,7 +7752,7 @@ const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap(
 	]);
 });
 const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	// A leaving host starts nothing. Only its data is moved aside.
 	if (!desired.members.includes(member) && !host.hasMemberData)
 		return [];
@@ -7756,7 +7765,7 @@ const existingUnitFindings = ({ desired, observed }, { member, host, unit }) => 
 const restoreHostFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
 	// For a member that is not adopted, `ourLayoutRestoreFindings` checks the installation.
-	const getsOtherRelease = (member) => lacksRelease((0,state_hosts/* hostOf */.w4)(observed, member), desired.release.version);
+	const getsOtherRelease = (member) => lacksRelease((0,state_hosts/* hostOf */.w)(observed, member), desired.release.version);
 	const checkStayingMember = (member) => [
 		...((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted
 			? adoptedRestoreFindings(situation, member, now)
@@ -7764,10 +7773,10 @@ const restoreHostFindings = (situation, snapshot, now) => {
 		...(0,checks/* checkHost */.RC)({
 			desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 			observed,
-			host: (0,state_hosts/* hostOf */.w4)(observed, member),
+			host: (0,state_hosts/* hostOf */.w)(observed, member),
 			tasks: new Set(['restore', ...(0,plan_findings/* when */.z)(getsOtherRelease(member), 'install')]),
 		}),
-		...releaseChangeFindings(situation, (0,state_hosts/* hostOf */.w4)(observed, member), snapshot),
+		...releaseChangeFindings(situation, (0,state_hosts/* hostOf */.w)(observed, member), snapshot),
 	];
 	const withBudget = (member) => {
 		const installsRelease = (0,stages_bootstrap/* needsRelease */.Do)(planRestoredHost(situation, member, now));
@@ -7785,7 +7794,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 	];
 };
 const restoreDirectoryFindings = ({ desired, observed, hostFacts }, member) => {
-	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
+	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
 	const { unrenamable = [], unwritable = [] } = hostFacts.find((facts) => facts.member === member.name) ?? {};
 	const { serviceUser, adopted } = layout;
 	const settings = adopted ? undefined : (0,settings_settings/* unitSettings */.Ys)(host);
@@ -7830,7 +7839,7 @@ const haveSameDirectories = (hosts) => {
 };
 const ourLayoutRestoreFindings = (situation, member, now) => {
 	const { desired, observed } = situation;
-	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w)(observed, member);
 	// An existing member or an earlier restore explains files in the data directories.
 	const expectsFiles = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
 	const asNewMember = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles });
@@ -7851,7 +7860,7 @@ const ourLayoutRestoreFindings = (situation, member, now) => {
 	});
 };
 const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	if (host.adopted === undefined) {
 		const problem = 'has no etcd service, and the other members were set up by another tool';
 		const next = 'restore without this host, then add it with deploy';
@@ -8207,7 +8216,7 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 	const { desired, fileProvider } = context;
 	const { site, member } = host;
 	const { layout } = site;
-	if (!(0,state_hosts/* hostOf */.w4)(context.observed, member).userExists)
+	if (!(0,state_hosts/* hostOf */.w)(context.observed, member).userExists)
 		await (0,files/* ensureUser */.yw)(site, layout.serviceUser);
 	await (0,files/* ensureDirectories */.m5)(site);
 	if (desired.maxFsyncMs !== undefined)
@@ -8280,7 +8289,7 @@ const stopOldMembers = async (items, context) => {
 	for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
 		await awaitOnEachHost(context, group, (host) => {
 			// A rollback reads only the database, which with this setting can be seconds behind until etcd exits.
-			const batchInterval = nextStartValue((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
+			const batchInterval = nextStartValue((0,state_hosts/* hostOf */.w)(context.observed, host.member), 'backend-batch-interval');
 			return (0,host_restore/* stopForRestore */.Q6)(host.site, batchInterval ? 'wait' : 'kill');
 		});
 };
@@ -8295,7 +8304,7 @@ const moveAllOldDataAside = async (items, context) => {
 			...restore.record,
 			oldRevision: (0,restore_record/* highestKnownRevision */.XM)([restore.record.oldRevision, revision]),
 		};
-		if (revision !== undefined || (0,state_hosts/* hostOf */.w4)(context.observed, member).hasMemberData)
+		if (revision !== undefined || (0,state_hosts/* hostOf */.w)(context.observed, member).hasMemberData)
 			context.say(`${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`);
 	});
 	if ((0,restore_record/* revisionBump */.wv)(restore.record) !== builtBump)
@@ -8308,7 +8317,7 @@ const runRestoreTrial = async (items, context) => {
 		throw new Error('the new data was not built');
 	const members = await Promise.all((0,apply_context/* hostsOfItems */.hP)(context, items).map(async (host) => ({
 		...host,
-		observed: (0,state_hosts/* hostOf */.w4)(observed, host.member),
+		observed: (0,state_hosts/* hostOf */.w)(observed, host.member),
 		binaries: await restoreBinariesOn(context, host),
 	})));
 	await verifyRestoredMembers({
@@ -8358,7 +8367,7 @@ const startRestoredMembers = async (items, restoreContext) => {
 const waitAndReportDowntime = async (context, hosts) => {
 	const { desired, observed, signal, restore } = context;
 	let firstServedAt;
-	const isActiveEarly = ({ member }) => (0,adopted/* isActiveBeforeServing */.KS)((0,state_hosts/* hostOf */.w4)(observed, member));
+	const isActiveEarly = ({ member }) => (0,adopted/* isActiveBeforeServing */.KS)((0,state_hosts/* hostOf */.w)(observed, member));
 	const onActive = (host) => {
 		if (!isActiveEarly(host))
 			firstServedAt ??= performance.now();
@@ -8427,25 +8436,18 @@ var added_tls = __webpack_require__(38451);
 
 
 
-
-const adoptedFactsOf = ({ observed }, { member }) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-	if (!(0,adopted/* isAdopted */.YP)(host))
-		throw new Error(`${member.name} has this action's layout`);
-	return host;
-};
-const issueFirstPair = (context, host) => context.fileProvider.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)((0,request/* withLayouts */.E)(context.desired), host.member, adoptedFactsOf(context, host)));
+const issueFirstPair = (context, host) => context.fileProvider.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)((0,request/* withLayouts */.E)(context.desired), host.member, (0,adopted/* adoptedHostOf */.nU)(context.observed, host.member)));
 const placeTlsFiles = (items, context) => {
 	const install = async (host) => {
 		const { site } = host;
-		const { serviceName, serviceUser, adopted } = site.layout;
-		const { ca, serverCertificate, serverKey } = (0,added_tls/* addedTlsFiles */.dw)(adoptedFactsOf(context, host));
+		const { serviceName, serviceUser } = site.layout;
+		const { ca, serverCertificate, serverKey } = (0,added_tls/* addedTlsFiles */.dw)((0,adopted/* adoptedHostOf */.nU)(context.observed, host.member));
 		const pair = await issueFirstPair(context, host);
 		const caDir = (0,cluster_paths/* parentOf */.gN)(ca);
 		const layout = { serviceName, serviceUser, caDir, binDir: (0,cluster_paths/* parentOf */.gN)(caDir), dataDir: '', walDir: '' };
 		await (0,files/* ensureDirectories */.m5)({ ...site, layout });
 		const forAll = { mode: '644', owner: 'root', group: 'root' };
-		const forEtcd = { mode: '600', owner: serviceUser, group: adopted?.serviceGroup ?? '' };
+		const forEtcd = { mode: '600', owner: serviceUser, group: (0,cluster_paths/* serviceGroupOf */._h)(site.layout) };
 		await (0,files/* putFiles */.po)(site, [
 			{ ...forAll, path: ca, content: context.desired.certificates.caPem },
 			{ ...forEtcd, path: serverKey, content: pair.privateKeyPem() },
@@ -8827,6 +8829,7 @@ const confirmAuthentication = async (context, host) => {
 
 
 
+
 const CLEANUP_AFTER_CANCEL_MS = 1200;
 const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
 	try {
@@ -8927,7 +8930,7 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
 	await Promise.allSettled(cleanupSites.flatMap((site) => {
 		const host = observed.hosts.find(({ member }) => member === site.member);
 		// A step that moves a member has the new layout, but the leftovers may be in the old one.
-		const layouts = [site.layout, ...(host?.destination && host.adopted ? [host.adopted.layout] : [])];
+		const layouts = [site.layout, ...(host?.destination ? [(0,installation/* layoutOn */.Ob)(host, site.layout)] : [])];
 		const removeFiles = async () => {
 			await (0,staged_files/* clearStaged */.Qf)(site).catch(() => { });
 			for (const layout of layouts)
@@ -8997,13 +9000,14 @@ var make_plan = __webpack_require__(71900);
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
 
+
 const sshTurnMarkers = ({ desired, observed, sites }) => {
 	const unfinished = new Map((0,unfinished_turns/* recordedTurns */.d)(observed).map((turn) => [turn.member, turn]));
 	const writeOrDelete = (turn, marker) => {
 		const site = sites.find(({ member }) => member === turn.host);
 		// If the turn renames the service, the next run may find the member under either name.
-		const oldService = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName;
-		const services = new Set([site.layout.serviceName, oldService ?? site.layout.serviceName]);
+		const host = observed.hosts.find(({ member }) => member === turn.host);
+		const services = new Set([site.layout, (0,installation/* layoutOn */.Ob)(host, site.layout)].map(({ serviceName }) => serviceName));
 		return (0,turn_marker/* putTurnMarker */.TK)(site, [...services].map((service) => (0,turn_marker/* turnMarkerPath */.$O)(service, turn)), marker);
 	};
 	const hostThatStays = (leaving) => {
@@ -11960,14 +11964,14 @@ const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kerne
 const withBootFacts = async (operation, { run, sites, observed }) => {
 	const runnerBootId = await ownBootId();
 	const boots = sites.map(async (site) => {
-		const paths = (0,start_obstacles/* pathsNeededToStart */.H)((0,request/* withLayouts */.E)(run.desired), (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
+		const paths = (0,start_obstacles/* pathsNeededToStart */.H)((0,request/* withLayouts */.E)(run.desired), (0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
 		const facts = await (0,restarts/* readBootFacts */.eC)(site, operation, paths);
 		// `runsAction` marks the host on which etcd-deploy itself is running.
 		return facts.bootId === runnerBootId ? { ...facts, runsAction: true } : facts;
 	});
 	return { ...observed, boots: await Promise.all(boots) };
 };
-const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w4)(observed, { name: session.member }))
+const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w)(observed, { name: session.member }))
 	.map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
 	.filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
 const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
@@ -12154,7 +12158,7 @@ const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
 	const runningVersion = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
 	const isRefused = (0,cluster_version/* compareMinors */.I2)(runningVersion, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runningVersion) > 0;
 	const version = [release.version, snapshot.release, upgrade_rules/* BEST_PATCH */.Gd[snapshot.minor] ?? ''].find((candidate) => (0,cluster_version/* minorOf */.Hs)(candidate) === snapshot.minor);
-	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w4)(observed, { name: member }).machine, version } : 'installed';
+	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w)(observed, { name: member }).machine, version } : 'installed';
 };
 
 ;// CONCATENATED MODULE: ./src/plan/restore/keys.ts
@@ -12725,8 +12729,6 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 var data_history = __webpack_require__(1907);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var other_etcds_neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
-var common_name = __webpack_require__(77251);
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
 // EXTERNAL MODULE: ./src/plan/checks/foreign-files.ts + 1 modules
@@ -12736,11 +12738,9 @@ var networks = __webpack_require__(91455);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
 // EXTERNAL MODULE: ./src/etcd/common-name.ts
-var etcd_common_name = __webpack_require__(34293);
+var common_name = __webpack_require__(34293);
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
-// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
-var authentication = __webpack_require__(16905);
 ;// CONCATENATED MODULE: ./src/plan/restore/access.ts
 
 
@@ -12782,13 +12782,13 @@ const accessWarnings = (old, snapshot) => {
 	];
 };
 const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.members.some((member) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || !(0,installation/* installationOn */.ae)(host).acceptsCertificateLogin)
 		return false;
 	// In etcd-deploy's layout, the restore replaces a certificate that has another subject.
 	const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
 	const names = [
-		...retained.map((file) => (0,etcd_common_name/* commonNameOf */.K)(file?.text ?? '')),
+		...retained.map((file) => (0,common_name/* commonNameOf */.K)(file?.text ?? '')),
 		(0,peer_names/* commonNameIn */.cp)(desired.certificates.subject),
 	];
 	return names.some((name) => name !== '' && (users?.has(Buffer.from(name).toString('latin1')) ?? true));
@@ -12821,7 +12821,7 @@ const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 const isOnHosts = ({ desired, observed }, row) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)) ||
 	observed.hosts.some(({ dataIdentity }) => dataIdentity?.memberId === row.id);
 const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-	const { hasMemberData, service, destroyed, addresses = [] } = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const { hasMemberData, service, destroyed, addresses = [] } = (0,state_hosts/* hostOf */.w)(observed, member);
 	if (hasMemberData)
 		return [];
 	const { name, settings } = (0,read_unit/* inputsFromUnit */.Ae)(service.unit?.text ?? destroyed?.unitText ?? '');
@@ -12915,6 +12915,8 @@ const leaseWarnings = (clients, { leases }) => [
 	...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
 ];
 
+// EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
+var certificates_common_name = __webpack_require__(77251);
 ;// CONCATENATED MODULE: ./src/plan/restore/peer-names.ts
 
 
@@ -12925,7 +12927,7 @@ const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
 		return hosts;
 	const names = hosts.map(({ host, differences }) => differences.some(({ aspect }) => aspect === 'certificate')
 		? (0,peer_names/* commonNameIn */.cp)(certificates.subject)
-		: ((0,common_name/* peerNameOn */.t9)(host) ?? ''));
+		: ((0,certificates_common_name/* peerNameOn */.t9)(host) ?? ''));
 	const flag = (value) => (0,parse_unit/* quoteArgument */.on)(`--${peer_names/* ALLOWED_CN */.Dz}=${value}`);
 	return hosts.map((restored) => {
 		const { member, unit, differences } = restored;
@@ -12940,10 +12942,11 @@ const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
 		};
 	});
 };
+const restoredPeerNameFindings = (desired, observed) => desired.adoptedLayouts
+	? []
+	: [...(0,certificates_common_name/* peerNameFindings */.W8)(desired, observed), ...(0,certificates_common_name/* multipleCnFindings */.q5)(desired, desired)];
 
 ;// CONCATENATED MODULE: ./src/plan/restore/restore.ts
-
-
 
 
 
@@ -12983,14 +12986,11 @@ const preflightFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
 	// Reuse deploy's check of `etcd-args`, which adds its findings to a plan: here an empty one.
 	const flagCheck = (0,release_and_token/* blockNewUnsafeFlags */.BU)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
-	const keepsOtherToolUnits = desired.adoptedLayouts !== undefined;
 	return [
 		...releaseFindings(desired.release.version, snapshot),
 		...stopAfterFindings(situation, snapshot),
 		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
-		...(keepsOtherToolUnits
-			? []
-			: [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* multipleCnFindings */.q5)(desired, desired)]),
+		...restoredPeerNameFindings(desired, observed),
 		...(flagCheck.kind === 'blocked' && !(0,old_cluster/* uncommittedRestore */.On)(situation) ? flagCheck.findings : []),
 		...((0,old_cluster/* uncommittedRestore */.On)(situation) ? [] : (0,v2_keys/* v2RestoreFindings */.Le)(desired, observed)),
 		...(0,networks/* networkFindings */.n)(desired, { ...observed, links: [] }),
@@ -13013,8 +13013,6 @@ const planRestore = (situation, verified, now) => {
 	if (refusal)
 		return refusal;
 	const allNames = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }) => name);
-	const isUnprepared = ({ member, host, differences }) => differences.length > 0 ||
-		(!(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0);
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const effects = clientEffects(verified.clients, situation.restoreRequest, isServing);
 	const completesUpgrade = upgradeCompletedByRestore(situation, snapshot);
@@ -13024,7 +13022,7 @@ const planRestore = (situation, verified, now) => {
 			revokesLeases: situation.restoreRequest.leases === 'revoke',
 			// The members that need each stage, in order: install files, build the new data, stop the old member,
 			// commit (`closed`: the service cannot start before that), and start on the new data (`opening`).
-			unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
+			unprepared: hosts.filter((one) => isUnprepared(desired, one)).map(({ member }) => member.name),
 			building: desired.members.map(({ name }) => name),
 			stopping: allNames,
 			closed: allNames,
@@ -13146,7 +13144,7 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 	const record = (0,old_cluster/* restoreRecordOn */.xE)(situation, name);
 	if (record && ((0,restore_record/* isRestoreUnfinished */.sz)(record) || record.token === token))
 		return { suffix: record.suffix, wasRunning: record.wasRunning };
-	const { dataIdentity, service } = (0,state_hosts/* hostOf */.w4)(situation.observed, { name });
+	const { dataIdentity, service } = (0,state_hosts/* hostOf */.w)(situation.observed, { name });
 	return {
 		suffix: `removed-${dataIdentity?.memberId ?? 'unknown'}-${(0,format/* fileTimestamp */.NQ)(now)}`,
 		wasRunning: ['active', 'activating'].includes(service.activeState),
@@ -13350,10 +13348,10 @@ const readClientsAndKeyLoss = async (situation, scratch) => {
 	return { ...compared, clients: { ...counter.result(), ...incompleteness } };
 };
 const compareKeys = async ({ run, desired, observed, sites }, scratch, options) => {
-	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w4)(observed, one).service.activeState === 'active');
+	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w)(observed, one).service.activeState === 'active');
 	if (member === undefined)
 		return { loss: [] };
-	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w4)(observed, member));
+	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w)(observed, member));
 	const site = sites[desired.members.indexOf(member)];
 	const loss = await countRestoreLoss(scratch, site, clientUrl, options);
 	if (!loss.ok)
@@ -13483,7 +13481,7 @@ const readRestoreSituation = async (observation, inputsDigest) => {
 	};
 };
 const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
-	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, { name: site.member });
+	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w)(observed, { name: site.member });
 	const [hostFacts, sinceRestore, destroyedRevision, oldAuthState] = await Promise.all([
 		(0,host_restore/* readRestoreHostFacts */.X0)(site),
 		restored &&
@@ -13674,4 +13672,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1176,6 +1176,7 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 /* harmony export */   UO: function() { return /* binding */ isWithin; },
 /* harmony export */   _: function() { return /* binding */ RELEASE_STORE; },
 /* harmony export */   _c: function() { return /* binding */ unitPath; },
+/* harmony export */   _h: function() { return /* binding */ serviceGroupOf; },
 /* harmony export */   "do": function() { return /* binding */ releaseName; },
 /* harmony export */   e$: function() { return /* binding */ STATE_DIR; },
 /* harmony export */   e6: function() { return /* binding */ adoptedBinDir; },
@@ -1188,6 +1189,7 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 /* harmony export */   vC: function() { return /* binding */ UNIT_DIR; },
 /* harmony export */   wc: function() { return /* binding */ UNIT_HEADING; },
 /* harmony export */   wp: function() { return /* binding */ adoptedTlsDir; },
+/* harmony export */   yJ: function() { return /* binding */ peerCaPath; },
 /* harmony export */   zY: function() { return /* binding */ overridePaths; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
@@ -1228,6 +1230,8 @@ const tlsFilePaths = ({ caDir, adopted, }) => {
 		peerKey: key,
 	};
 };
+const peerCaPath = (layout) => layout.adopted?.files.peerCa.path ?? tlsFilePaths(layout).ca;
+const serviceGroupOf = ({ serviceUser, adopted }) => adopted?.serviceGroup ?? serviceUser;
 const releaseName = (version, sha256) => `v${version}-${sha256.slice(0, 12)}`;
 const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge';
 const withoutTrailingSlashes = (path) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .trimEndMatching */ .ff)(path, /\//);
@@ -8104,6 +8108,91 @@ const inheritedFromUnit = (unitText) => {
 		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .INHERITED_COMMENT */ .jY))
 		?.slice(_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .INHERITED_COMMENT */ .jY.length);
 	return names === undefined ? undefined : inheritFrom(unitText, names.trim().split(' '));
+};
+
+
+/***/ }),
+
+/***/ 67208:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Tn: function() { return /* binding */ valuesInEffect; },
+/* harmony export */   YJ: function() { return /* binding */ isPlainValue; },
+/* harmony export */   aG: function() { return /* binding */ withEtcdctlPair; },
+/* harmony export */   nI: function() { return /* binding */ replaceFlagValues; },
+/* harmony export */   r4: function() { return /* binding */ renderFirstStart; },
+/* harmony export */   rT: function() { return /* binding */ withoutDataPathChecks; },
+/* harmony export */   sO: function() { return /* binding */ withVariables; }
+/* harmony export */ });
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
+/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+
+
+
+
+const isPlainValue = (value) => /^[\w@:/.,=+[\]-]*$/.test(value);
+const VALUE = String.raw `(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`;
+const flagPattern = (name) => new RegExp(String.raw `(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g');
+const variablePattern = (name) => {
+	const variable = (0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name);
+	const equals = String.raw `[ \t]+=[ \t]*|=(?:(?<=^${variable}=)[ \t]+)?`;
+	return new RegExp(String.raw `(?<=^|[\s"'=])(${variable}(?:${equals}))${VALUE}`, 'gm');
+};
+const replaceFlagValues = (text, flags) => flags.reduce((changed, { name, value }) => {
+	const replace = (_, before, quote = '') => `${before}${quote}${value}${quote}`;
+	return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace);
+}, text);
+const withEtcdctlPair = (text, pair) => text.replace(/^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm, (_, before, part) => before + pair[part]);
+const variableAssignmentLines = (flags, prefix = '') => flags.map(({ name, value }) => `${prefix}${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name)}=${value}\n`).join('');
+const withVariables = (unitText, flags) => flags.length === 0
+	? unitText
+	: `${unitText.trimEnd()}\n\n[Service]\n${variableAssignmentLines(flags, 'Environment=')}`;
+const valuesInEffect = (unitText, name) => {
+	const values = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).flatMap(({ section, key, value }) => section === 'Service' && key === name ? [value] : []);
+	return values.slice(values.lastIndexOf('') + 1);
+};
+const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/;
+const requiresData = (layout, key, value) => PATH_CHECK.test(key) &&
+	[`${layout.dataDir}/member`, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)].some((directory) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, directory));
+const withoutDataPathChecks = (unitText, layout) => unitText
+	.split('\n')
+	.filter((line) => !requiresData(layout, line.split('=')[0].trim(), line.slice(line.indexOf('=') + 1).trim()))
+	.join('\n');
+const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].flatMap((kind) => {
+	const all = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind));
+	const retained = all.filter(({ key, value }) => !requiresData(layout, key, value));
+	if (retained.length === all.length)
+		return [];
+	return ['[Unit]', `${kind}PathExists=`, ...retained.map(({ key, value }) => `${key}=${value}`)];
+});
+const JOIN_HEADING = '# Written by etcd-deploy, which removes this file once the member has joined.';
+const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) => {
+	const lifted = layout ? linesLiftingDataChecks(unitText, layout) : [];
+	const dropIn = (...lines) => [JOIN_HEADING, ...lifted, '[Service]', ...lines, ''].join('\n');
+	if (config === undefined) {
+		const [line = ''] = valuesInEffect(unitText, 'ExecStart');
+		// etcd exits if both a flag and its variable are set.
+		const variables = flags.filter(({ name }) => !flagPattern(name).test(line));
+		const start = variables.length < flags.length ? ['ExecStart=', `ExecStart=${replaceFlagValues(line, flags)}`] : [];
+		return {
+			dropIn: dropIn(...start, `EnvironmentFile=${settingsPath}`),
+			settings: variableAssignmentLines(variables),
+		};
+	}
+	const { path, lines: configText } = config;
+	const changed = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(configText, flags);
+	if (changed === undefined || !isPlainValue(path))
+		return undefined;
+	return {
+		// Mounting the changed file over the original keeps the command line as it is. systemd before 233 ignores
+		// the mount, so grep stops the start unless it sees our heading. `PermissionsStartOnly=no` makes grep run
+		// with the same mounts as etcd.
+		dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${path}`),
+		settings: `${JOIN_HEADING}\n${changed}`,
+	};
 };
 
 
@@ -26577,7 +26666,7 @@ const adoptedUnitWarnings = (desired, host) => {
 	const { layout } = host.adopted;
 	const theirBinDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(host.adopted.program.path);
 	const { binDir = theirBinDir, caDir = layout.caDir } = desired.explicitLayout ?? {};
-	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host));
+	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartOfAdopted */ .qe)(host);
 	const [sandboxAdvice, emptyStartAdvice, moveAdvice] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .canMigrateLayout */ ._o)(host)
 		? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
 		: [
@@ -26615,9 +26704,8 @@ const managingToolNote = (host) => {
 };
 const dropInRemarks = (host, version, baseline) => {
 	const { program: theirBinary, layout } = host.adopted;
-	const startedPath = layout.adopted?.program;
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
-	const isUnused = startedPath !== theirBinary.path && theirBinary.version !== '';
+	const isUnused = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd') !== theirBinary.path && theirBinary.version !== '';
 	const isNewer = isUnused && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([theirBinary.version], version);
 	const unusedNote = `${theirBinary.path} is ${theirBinary.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`;
 	const { changes = [], findings = [], unappliedInputs = [] } = baseline ?? {};
@@ -26841,17 +26929,14 @@ const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart it
 /* harmony export */   $l: function() { return /* binding */ deniesAccess; },
 /* harmony export */   AI: function() { return /* binding */ certificateNameWarnings; },
 /* harmony export */   NJ: function() { return /* binding */ authenticationFindings; },
-/* harmony export */   py: function() { return /* binding */ ignoresCertificateNames; },
 /* harmony export */   yq: function() { return /* binding */ refusalOfLockedOut; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
-
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16887);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
 
 
 
@@ -26860,7 +26945,7 @@ const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart it
 
 const authenticationFindings = ({ deniedAccess = [], silentMembers = [] }, purpose = 'restart members one at a time') => {
 	const refusingNames = deniedAccess.flatMap(({ members }) => members);
-	const silentRefusals = silentMembers.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!refusingNames.includes(member), { members: [member], user: '', reason }));
+	const silentRefusals = silentMembers.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!refusingNames.includes(member), { members: [member], user: '', reason }));
 	return [...deniedAccess, ...silentRefusals].flatMap(({ members, user, reason }) => {
 		const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason);
 		if (refusal === undefined)
@@ -26869,7 +26954,7 @@ const authenticationFindings = ({ deniedAccess = [], silentMembers = [] }, purpo
 		return [
 			{
 				kind: 'authentication',
-				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutMembers */ .zp)(...members),
+				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(...members),
 				problem: `etcd's authentication is enabled and rejects ${who}: ${refusal.message}; it needs the role root to ${purpose}`,
 				next: (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationAdvice */ .jX)(refusal, user),
 			},
@@ -26883,17 +26968,11 @@ const refusalOfLockedOut = (observed, renews) => {
 		.map(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason)?.cause);
 	return causes.every((cause) => renews && cause === 'no-user')
 		? undefined
-		: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_CHECKED */ .MH, {
+		: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_CHECKED */ .MH, {
 			findings: authenticationFindings(observed, 'check and change the cluster'),
 		});
 };
-const ignoresCertificateNames = (host) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
-	if (settings === undefined || settings.configFile?.isRead === false)
-		return false;
-	return !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnValue */ .lS)(settings.value('client-cert-auth') || 'false');
-};
-const certificateNameWarnings = ({ etcd }, { hosts }) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .hasClientCertAuth */ .W_)(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
+const certificateNameWarnings = ({ etcd }, { hosts }) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_1__/* .hasClientCertAuth */ .W_)(etcd.args) && hosts.some((host) => !(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host).acceptsCertificateLogin)
 	? [
 		'with --client-cert-auth and authentication, the JSON gateway, which Patroni and APISIX use, rejects every client whose certificate has a name (CN); first give those a certificate from client-certificates with login=password',
 		"with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must not be an etcd user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",
@@ -26973,13 +27052,13 @@ const preferringIntactData = (sources) => {
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(97918);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61314);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(99543);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(6784);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61314);
+/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99543);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6784);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
 /* harmony import */ var _environment_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(42204);
 /*
  * Checks the settings that people have edited since a member started. A restart applies them, and no run can
@@ -27002,20 +27081,20 @@ const preferringIntactData = (sources) => {
 
 
 const pendingEdits = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
 	if (host.process === undefined || host.unconfirmed)
 		return [];
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
-		return (0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .pendingEditsOfAdopted */ .d$)(host);
+	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host))
+		return (0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingEditsOfAdopted */ .d$)(host);
 	const { argv } = host.process;
 	const next = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__/* .desiredFor */ .ER)(desired, member), host)?.commandOverride?.argv ??
-		(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ??
+		(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ??
 		argv;
-	const running = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .relevantFlags */ .Br)(argv, { isBootstrap: false });
-	const atNextStart = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .relevantFlags */ .Br)(next, { isBootstrap: false });
+	const running = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .relevantFlags */ .Br)(argv, { isBootstrap: false });
+	const atNextStart = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .relevantFlags */ .Br)(next, { isBootstrap: false });
 	const flags = [...new Set([...running.keys(), ...atNextStart.keys()])].flatMap((flag) => {
 		const only = (all) => new Map([...all].filter(([name]) => name === flag));
-		return (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .changesBetween */ .iv)(only(running), only(atNextStart)).map((description) => ({
+		return (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .changesBetween */ .iv)(only(running), only(atNextStart)).map((description) => ({
 			kind: 'flag',
 			name: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .isPositional */ .jA)(flag) ? '' : flag.slice(2),
 			from: running.get(flag)?.at(-1) ?? '',
@@ -27023,7 +27102,7 @@ const pendingEdits = (desired, observed, member) => {
 			description,
 		}));
 	});
-	return [...flags, ...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .editedVariables */ .fT)(host)];
+	return [...flags, ...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_7__/* .editedVariables */ .fT)(host)];
 };
 const OTHER_DATA = 'it could start without its data, or with other data';
 const OTHER_NAME = 'the others know it by its name';
@@ -27056,7 +27135,7 @@ const whyEditIsRefused = ({ kind, name, from, to }, { version, dbSize }) => {
 	return FIXED_SETTINGS.get(name) ?? (unknown && `--${name} ${unknown}`);
 };
 const whyConfigIsRefused = (member, host, { holdsData }) => {
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host)) : undefined;
+	const settings = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .installationOn */ .ae)(host).nextStart;
 	if (settings?.configFile?.isRead !== true)
 		return 'that file cannot be read';
 	if (!holdsData)
@@ -27068,18 +27147,18 @@ const whyConfigIsRefused = (member, host, { holdsData }) => {
 	return skipsSyncs(settings.value('unsafe-no-fsync')) ? NO_SYNC : undefined;
 };
 const editedSettings = (desired, host) => {
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
-		return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host));
+	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host))
+		return (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartOfAdopted */ .qe)(host);
 	const start = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)(desired, host);
 	return start?.commandOverride
 		? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .resolveSettings */ .Mo)({ ...start, argv: start.commandOverride.argv })
 		: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host);
 };
 const refusedEditFindings = (desired, observed, member, facts) => {
-	const [host, edits] = [(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member), pendingEdits(desired, observed, member)];
+	const [host, edits] = [(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member), pendingEdits(desired, observed, member)];
 	const { version = '', dbSize = 0 } = observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {};
 	const installed = host.binaries.etcd?.version || version;
-	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_7__/* .rejectedSettings */ .gu)({
+	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectedSettings */ .gu)({
 		version: installed,
 		settings: editedSettings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__/* .desiredFor */ .ER)(desired, member), host),
 	});
@@ -27335,7 +27414,7 @@ const environmentNotesAndWarnings = (desired, observed) => {
 	const requested = (0,_etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .variablesIn */ .DF)(desired.etcd.systemdSettings).map(({ name }) => name);
 	const isInherited = ({ name }) => !requested.includes(name);
 	const members = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
 		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []).filter(isInherited);
 		const now = runningVariables(host)?.filter(isInherited);
 		// `now` has the variables of the process (undefined if unknown), and `next` those of the next start.
@@ -29627,7 +29706,7 @@ const versionsAfter = (before, stage, { target, rollout }, observed) => {
 			...stage.items.flatMap((item) => (item.version ? [[item.member, item.version]] : [])),
 		]);
 	if (kind === 'join')
-		return withVersions(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name }), version));
+		return withVersions(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, { name }), version));
 	// `roll` is a rolling restart. Members that `stop-after` leaves for a later run keep their version.
 	const upgraded = names.filter((name) => !rollout?.remaining.includes(name));
 	if (kind === 'roll' && version !== '' && !keepsVersions)
@@ -31111,10 +31190,7 @@ const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the memb
 var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var adopted = __webpack_require__(56266);
 ;// CONCATENATED MODULE: ./src/plan/stages/tls-files.ts
-
 
 
 const tlsFiles = {
@@ -31124,7 +31200,7 @@ const tlsFiles = {
 	writes: true,
 	certifies: true,
 	plan: ({ desired, changes }) => changes.flatMap(({ member, host }) => {
-		if (desired.tlsStep !== 'listen' || !(0,adopted/* isAdopted */.YP)(host) || !(0,added_tls/* needsTlsFiles */.g0)(host))
+		if (desired.tlsStep !== 'listen' || !(0,added_tls/* needsTlsFiles */.g0)(host))
 			return [];
 		const { dns, ips } = (0,added_tls/* firstCertificateRequest */.R_)(desired, member, host).sans;
 		const directory = (0,paths/* adoptedTlsDir */.wp)(host.adopted.layout.serviceName);
@@ -31356,7 +31432,7 @@ const pendingRelease = (observed, host) => {
 	return from && to && from !== to ? { from, to } : undefined;
 };
 const hasNewerFiles = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .hostOf */ .w)(observed, member);
 	return ((0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .pendingEdits */ .t)(desired, observed, member).length > 0 ||
 		pendingRelease(observed, host) !== undefined ||
 		host.service.needsReload ||
@@ -31372,7 +31448,7 @@ const planTurn = (desired, observed, member) => {
 	const { reboot, roll } = desired;
 	const facts = bootFactsOf(observed, member.name);
 	const { need: rebootNeed } = facts;
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .hostOf */ .w)(observed, member);
 	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .frozenHostsToRestart */ .yx)(desired, observed).includes(host))
 		return { turn: 'first', reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFrozen */ .Gb)(host) };
 	if (desired.restartsOnlyCrashed)
@@ -31731,16 +31807,15 @@ const snapshotStorageFindings = (desired, observed, { member, host }) => {
 /* harmony export */   lK: function() { return /* binding */ withAddedTlsFiles; },
 /* harmony export */   u3: function() { return /* binding */ withoutDropInTls; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
 
 
 
@@ -31750,58 +31825,57 @@ const snapshotStorageFindings = (desired, observed, { member, host }) => {
 
 
 
-
-const nextStartFlags = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)).knownFlags);
+const nextStartFlags = (host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host).knownFlags;
 const addedTlsFiles = ({ adopted }) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedTlsDir */ .wp)(adopted.layout.serviceName) });
 const usesAddedTlsFiles = (host) => nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
-const needsTlsFiles = (host) => !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host)).length > 0;
+const needsTlsFiles = (host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) && !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host)).length > 0;
 const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
 	if (step === undefined)
 		return undefined;
 	const settings = nextStartFlags(host);
-	if (!(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesPlainClients */ .p_)(settings) && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesPlainPeers */ .ys)(settings))
+	if (!(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .servesPlainClients */ .p_)(settings) && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .servesPlainPeers */ .ys)(settings))
 		return undefined;
 	const { ca, serverCertificate, serverKey } = addedTlsFiles(host);
-	const files = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(settings).flatMap((prefix) => [
+	const files = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)(settings).flatMap((prefix) => [
 		{ name: `${prefix}cert-file`, value: serverCertificate },
 		{ name: `${prefix}key-file`, value: serverKey },
 		{ name: `${prefix}trusted-ca-file`, value: ca },
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(prefix === 'peer-', { name: 'peer-client-cert-auth', value: 'true' }),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(prefix === 'peer-', { name: 'peer-client-cert-auth', value: 'true' }),
 	]);
 	// A trusted CA is enough to make etcd require a client certificate. `client-cert-auth` also makes the
 	// certificate's common name the etcd user. While plain HTTP is served, the JSON gateway would then let
 	// anybody act under the member's name. With passwords, it would reject every client whose certificate has a
 	// common name (server/embed/serve.go, ServeHTTP).
-	const usesCertificateAuth = step === 'close' && etcdUser === undefined && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(settings, 'cert-file') === serverCertificate;
+	const usesCertificateAuth = step === 'close' && etcdUser === undefined && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(settings, 'cert-file') === serverCertificate;
 	return {
 		step,
-		flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
+		flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
 	};
 };
 const withoutDropInTls = (existing, flags) => {
 	if (!usesAddedTlsFiles(existing))
 		return flags;
-	const start = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(existing);
-	const isOtherToolFile = ({ path }) => !(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurOverrideFile */ .bA)({ path });
+	const start = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startConfigOf */ .uk)(existing);
+	const isOtherToolFile = ({ path }) => !(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurOverrideFile */ .bA)({ path });
 	const files = {
 		units: start.units.filter(isOtherToolFile),
 		configs: start.configs?.filter(isOtherToolFile),
 	};
-	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)(start, files).knownFlags);
+	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)(start, files).knownFlags);
 	const names = ports.flatMap((prefix) => prefix === ''
 		? ['listen-client-urls', 'advertise-client-urls']
 		: ['listen-peer-urls', 'initial-advertise-peer-urls']);
-	const withPlainHttp = (urls) => [...new Set(urls.split(',').map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .withScheme */ .GV)(url, 'http')))].join();
+	const withPlainHttp = (urls) => [...new Set(urls.split(',').map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .withScheme */ .GV)(url, 'http')))].join();
 	return flags.map(({ name, value }) => ({
 		name,
 		value: names.includes(name) ? withPlainHttp(value) : value,
 	}));
 };
 const firstCertificateRequest = ({ certificates }, member, host) => {
-	const urls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .urlsInEffect */ .bv)(nextStartFlags(host), 'advertise-client-urls', 'initial-advertise-peer-urls', 'listen-client-urls', 'listen-peer-urls');
+	const urls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)(nextStartFlags(host), 'advertise-client-urls', 'initial-advertise-peer-urls', 'listen-client-urls', 'listen-peer-urls');
 	const urlAddresses = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls.join()).flatMap(({ address }) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address) ? [] : address);
 	const sans = [...urlAddresses, ...certificates.sans];
-	return (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .memberCertificateRequest */ .vK)({
+	return (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .memberCertificateRequest */ .vK)({
 		member,
 		members: [member],
 		certificates: { ...certificates, mode: 'per-member', sans },
@@ -31815,7 +31889,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 	const ca = file(paths.ca, caPem);
 	const certificate = { ...file(paths.serverCertificate, issuerPem), names: '', subject };
 	const key = { ...file(paths.serverKey, ''), mode: '600', owner: layout.serviceUser };
-	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host));
+	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host));
 	const forPeers = ports.includes('peer-');
 	const added = {
 		...(ports.includes('') && { ca, serverCertificate: certificate, serverKey: key }),
@@ -31841,27 +31915,42 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ otherToolsBinary; },
 /* harmony export */   KS: function() { return /* binding */ isActiveBeforeServing; },
 /* harmony export */   P: function() { return /* binding */ canAllMigrateLayout; },
 /* harmony export */   PZ: function() { return /* binding */ runsWithoutCa; },
 /* harmony export */   YP: function() { return /* binding */ isAdopted; },
+/* harmony export */   ZA: function() { return /* binding */ whyNotForceable; },
 /* harmony export */   _o: function() { return /* binding */ canMigrateLayout; },
 /* harmony export */   eN: function() { return /* binding */ migrationAdviceSuffix; },
+/* harmony export */   nU: function() { return /* binding */ adoptedHostOf; },
+/* harmony export */   qe: function() { return /* binding */ nextStartOfAdopted; },
 /* harmony export */   uk: function() { return /* binding */ startConfigOf; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+/* harmony import */ var _hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+
+
+
+
 
 
 
 
 const isAdopted = (host) => host.adopted !== undefined;
-const otherToolsBinary = ({ adopted }, version) => adopted?.program.version === version ? adopted.program.path : undefined;
+const adoptedHostOf = (observed, member) => {
+	const host = (0,_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
+	if (!isAdopted(host))
+		throw new Error(`${member.name} is not adopted`);
+	return host;
+};
 const isActiveBeforeServing = (host) => isAdopted(host) &&
-	(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(host.service.unit?.text ?? '').findLast(({ key }) => key === 'Type')?.value !== 'notify';
+	(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(host.service.unit?.text ?? '').findLast(({ key }) => key === 'Type')?.value !== 'notify';
 const startConfigOf = ({ adopted, environment, process }) => {
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	// `override` has our drop-in, and our edited copy of the other tool's config file.
@@ -31875,15 +31964,28 @@ const startConfigOf = ({ adopted, environment, process }) => {
 		configs: configs.flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
 	};
 };
+const nextStartOfAdopted = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)(startConfigOf(host)));
 const runsWithoutCa = (hosts) => hosts.some(({ adopted, container }) => adopted ?? container) &&
 	hosts.every(({ adopted, container, files }) => {
 		// A configured file counts even if it cannot be read.
 		const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '');
 		return (adopted ?? container) === undefined || (!files.ca?.text && configured.length === 0);
 	});
-const canMigrateLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
+const canMigrateLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
 const canAllMigrateLayout = (hosts) => hosts.filter(isAdopted).every(canMigrateLayout);
 const migrationAdviceSuffix = (host) => canMigrateLayout(host) ? ', or set layout to own' : '';
+const whyNotForceable = ({ adopted, service, exposedParents = [], }) => {
+	if (adopted === undefined)
+		return undefined;
+	if (adopted.config)
+		return `etcd reads only ${adopted.config.path}`;
+	if ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .valuesInEffect */ .Tn)(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
+		return 'its unit does not report when etcd is ready';
+	if (adopted.layout.walDir !== '')
+		return 'its WAL is outside its data directory';
+	const exposed = exposedParents.find(({ of }) => of === 'data');
+	return exposed && `users other than root can write to ${exposed.path}`;
+};
 
 
 /***/ }),
@@ -31894,7 +31996,6 @@ const migrationAdviceSuffix = (host) => canMigrateLayout(host) ? ', or set layou
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Nm: function() { return /* binding */ variableValuesByName; },
 /* harmony export */   Pv: function() { return /* binding */ currentMemberOn; },
-/* harmony export */   X7: function() { return /* binding */ unitTextOf; },
 /* harmony export */   dM: function() { return /* binding */ managerOf; },
 /* harmony export */   fm: function() { return /* binding */ ourMemberHoldsData; }
 /* harmony export */ });
@@ -31902,17 +32003,22 @@ const migrationAdviceSuffix = (host) => canMigrateLayout(host) ? ', or set layou
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+/* harmony import */ var _installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
 
 
 
 
-const unitTextOf = ({ adopted, service }) => adopted?.units[0]?.unitText ?? service.unit?.text ?? '';
+
 const currentMemberOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .memoizeByObject */ .jH)((host) => {
 	const { adopted, container, process, service, stoppedUnitDataDirs = [] } = host;
 	if (!(adopted ?? container ?? process ?? service.unit) && service.loadState !== 'loaded')
 		return undefined;
 	return {
-		managedBy: container ? 'container' : (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
+		managedBy: container
+			? 'container'
+			: (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)((0,_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host).unitText)
+				? 'etcd-deploy'
+				: 'other-tool',
 		holdsData: process !== undefined || (adopted ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
 		...(pathsAndPortsOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW),
 	};
@@ -31992,9 +32098,8 @@ const estimateDefragGain = ({ unusedShare, unusedBytes }, { member, isLeader, db
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Rd: function() { return /* binding */ isMemberDown; },
-/* harmony export */   U$: function() { return /* binding */ peerCaOn; },
-/* harmony export */   w4: function() { return /* binding */ hostOf; }
+/* harmony export */   R: function() { return /* binding */ isMemberDown; },
+/* harmony export */   w: function() { return /* binding */ hostOf; }
 /* harmony export */ });
 const hostOf = ({ hosts }, { name }) => {
 	const host = hosts.find(({ member }) => member === name);
@@ -32005,7 +32110,68 @@ const hostOf = ({ hosts }, { name }) => {
 const isMemberDown = (observed, { name }) => hostOf(observed, { name }).service.activeState !== 'active' ||
 	observed.cluster === undefined ||
 	observed.cluster.statuses?.some(({ member }) => member === name) === false;
-const peerCaOn = ({ adopted, files }) => adopted?.peerCaPem ?? files.ca?.text ?? '';
+
+
+/***/ }),
+
+/***/ 34321:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ob: function() { return /* binding */ layoutOn; },
+/* harmony export */   U$: function() { return /* binding */ peerCaOn; },
+/* harmony export */   ae: function() { return /* binding */ installationOn; }
+/* harmony export */ });
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
+
+
+
+
+
+const ourInstallation = (host) => ({
+	unitText: host.service.unit?.text ?? '',
+	clientPair: 'server',
+	usesPeerPair: true,
+	peerCa: { path: host.files.ca?.path ?? '', pem: host.files.ca?.text ?? '' },
+	plainPorts: [],
+	acceptsCertificateLogin: true,
+	get nextStart() {
+		return (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host);
+	},
+});
+const adoptedInstallation = (host) => {
+	const { layout, units, program, config, override, peerCaPem } = host.adopted;
+	return {
+		unitText: units[0]?.unitText ?? host.service.unit?.text ?? '',
+		dropInText: override.unitText,
+		configPath: (override.config ?? config)?.path,
+		foreignBinary: { ...program, isStarted: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') === program.path },
+		clientPair: layout.adopted?.clientPair ?? 'server',
+		usesPeerPair: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).peerCertificate !== '',
+		...(peerCaPem !== '' && { peerCa: { path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .peerCaPath */ .yJ)(layout), pem: peerCaPem } }),
+		// These parse the unit and the config file, which most readers do not need.
+		get plainPorts() {
+			const { knownFlags } = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .nextStartOfAdopted */ .qe)(host);
+			return ['client', 'peer'].filter((port) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .listensOnlyPlain */ .tD)(knownFlags, port));
+		},
+		get acceptsCertificateLogin() {
+			const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
+			if (settings === undefined || settings.configFile?.isRead === false)
+				return true;
+			return (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnValue */ .lS)(settings.value('client-cert-auth') || 'false');
+		},
+		get nextStart() {
+			return (0,_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .nextStartOfAdopted */ .qe)(host);
+		},
+	};
+};
+const installationOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .isAdopted */ .YP)(host) ? adoptedInstallation(host) : ourInstallation(host));
+const layoutOn = (host, observedAt) => host?.adopted?.layout ?? observedAt;
+const peerCaOn = (host) => installationOn(host).peerCa?.pem ?? '';
 
 
 /***/ }),
@@ -32098,16 +32264,14 @@ const oldPortAdvice = (desired, { peerUrls: [url = ''] }) => {
 /* harmony export */   fA: function() { return /* binding */ mostCommon; },
 /* harmony export */   pX: function() { return /* binding */ presentMemberOn; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
 /* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
-/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(68763);
-
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+/* harmony import */ var _installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
 
 
 
@@ -32118,36 +32282,36 @@ const oldPortAdvice = (desired, { peerUrls: [url = ''] }) => {
 
 const NOT_INHERITED_FLAGS = /^(?:config-file|discovery.*|client-cert-auth|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/;
 const flagsToInherit = (host) => {
-	const { all } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host));
+	const { all } = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host);
 	const flags = all.map(({ name, value = '' }) => ({ name, value }));
 	return all.filter(({ name, value = '' }) => !NOT_INHERITED_FLAGS.test(name) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name, value }, flags)?.verdict !== 'refused');
 };
 const mayHoldSecret = ({ name, value }) => value === undefined || (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactValue */ .FI)(`--${name}`, value) !== value;
-const parseOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text)
-	? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), hasOurUnit: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedFromUnit */ .Fx)(text) }
+const parseOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text)
+	? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(text), hasOurUnit: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inheritedFromUnit */ .Fx)(text) }
 	: undefined;
 const memberFromOurUnit = (host, text) => {
 	const unit = parseOurUnit(text);
 	return unit && { ...unit, host };
 };
 const presentMemberOn = ({ migrateLayout }, host) => {
-	const ours = memberFromOurUnit(host, (0,_current_member_js__WEBPACK_IMPORTED_MODULE_7__/* .unitTextOf */ .X7)(host));
-	if (ours || !migrateLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host))
+	const ours = memberFromOurUnit(host, (0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .installationOn */ .ae)(host).unitText);
+	if (ours || !migrateLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host))
 		return ours;
 	const { layout } = host.adopted;
-	const settings = { ...(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
+	const settings = { ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
 	const withDropIns = host.service.unit?.text ?? '';
 	const names = flagsToInherit(host)
 		.filter((flag) => !mayHoldSecret(flag))
 		.map(({ name }) => name);
 	return {
-		...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(withDropIns, settings),
+		...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(withDropIns, settings),
 		dataDir: layout.dataDir,
 		walDirValue: layout.walDir,
 		serviceUser: layout.serviceUser,
 		host,
 		hasOurUnit: false,
-		inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritFrom */ .sf)(withDropIns, names, settings),
+		inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inheritFrom */ .sf)(withDropIns, names, settings),
 	};
 };
 const presentMembers = (desired, hosts) => {
@@ -32166,7 +32330,7 @@ const mostCommon = (values, fallback) => {
 	const votes = (value) => texts.filter((text) => text === JSON.stringify(value)).length;
 	return known.reduce((best, value) => (votes(value) > votes(best) ? value : best), fallback);
 };
-const unsetInputResolver = (desired) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, input) ? value : mostCommon(found, fallback);
+const unsetInputResolver = (desired) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, input) ? value : mostCommon(found, fallback);
 
 
 /***/ }),
@@ -32453,16 +32617,17 @@ const missingUserWarnings = (desired, { authConfigs, currentAuth, willAuthBeOn }
 /* harmony export */   u0: function() { return /* binding */ lockOutFindings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
 /* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
 
 
 
@@ -32474,8 +32639,9 @@ const missingUserWarnings = (desired, { authConfigs, currentAuth, willAuthBeOn }
 
 
 
-const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
-const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
+
+const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
+const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
 const authConfigOfRunningMember = (member, name, flags) => {
 	const acceptsCnLogin = flags === undefined || hasCertificateLogin(flags);
 	const gatewayUser = acceptsCnLogin && servesGateway(flags ?? []) ? name : '';
@@ -32485,30 +32651,29 @@ const effectiveFlags = (host) => host.environment?.process
 	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .serviceSettings */ .xw)(host)?.knownFlags ?? [])
 	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.knownFlags ?? []);
 const authConfigsOf = (desired, observed) => desired.members.map((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
 	const { adopted, files } = host;
 	const isForeign = adopted !== undefined || host.container !== undefined;
-	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member);
+	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(desired, member), member);
 	const checksCommonNames = !adopted || hasCertificateLogin(flags);
 	const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames;
-	// etcdctl uses the server certificate, or the one that `clientPair` selects for an adopted member.
-	const clientCertificate = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`];
+	const clientCertificate = files[`${(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).clientPair}Certificate`];
 	// Only a certificate that this run has yet to issue has the field `names`. It also has `subject` if it is
 	// an adopted member's first, which gets the requested subject. A renewed one keeps its old subject.
 	const isNew = !isForeign && (clientCertificate === undefined || 'names' in clientCertificate || !host.hasMemberData);
 	const usesUnknownCertificate = observed.users?.withOtherPair.includes(member.name);
 	const isUserKnown = acceptsCnLogin && (isNew || !usesUnknownCertificate);
 	const cnOf = (certificate) => isNew || (certificate && 'subject' in certificate)
-		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)
+		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject)
 		: (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameOf */ .K)(certificate?.text ?? '');
 	return {
 		member: member.name,
 		acceptsCnLogin,
 		etcdctlUser: isUserKnown ? cnOf(clientCertificate) : '',
 		gatewayUser: checksCommonNames && servesGateway(flags) ? cnOf(files.serverCertificate) : '',
-		plainAddresses: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isPlain, address)),
+		plainAddresses: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isPlain, address)),
 		isNew,
-		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
+		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
 	};
 });
 const deployUserNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
@@ -32538,26 +32703,26 @@ const lockOutFindings = (desired, auth) => {
 	const withoutCertificateLogin = membersWith(({ acceptsCnLogin }) => !acceptsCnLogin);
 	const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
 			kind: 'no-login-of-action',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutEtcdctlUser),
 			problem: 'would not identify this action by a certificate, so authentication would lock it out',
 			next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willAuthBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(willAuthBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
 			kind: 'certificates-name-nobody',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutCertificateLogin),
 			problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
 			next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
 			advisedFlags: ['client-cert-auth'],
 		}),
-		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(deployUsers.includes(name) && !isRoot, {
+		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(deployUsers.includes(name) && !isRoot, {
 			kind: 'user-is-the-action',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
 			next: 'give it root: true, or give the client another name',
 		})),
-		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
+		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
 			kind: 'user-takes-no-password',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
@@ -32566,7 +32731,7 @@ const lockOutFindings = (desired, auth) => {
 		...(currentAuth.isOn && etcdUser === undefined ? newNameFindings(authConfigs, currentAuth) : []),
 	];
 };
-const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl)), {
+const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl)), {
 	kind: 'new-name-without-root',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
 	...(etcdctlUser === ''
@@ -32660,7 +32825,7 @@ const describeRisk = (flag, isInEtcdArgs = false) => {
 	return rule && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .clauseWithFix */ .T2)(rule);
 };
 const otherEtcdNotes = (desired, observed) => desired.members.flatMap((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
 	const others = [
 		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .runningOtherEtcds */ .T1)(desired, member, host).filter((other) => !(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .conflictsWithMember */ ._r)(other)),
 		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .stoppedOtherEtcds */ .$A)(desired, member, host),
@@ -38982,7 +39147,7 @@ const overSessions = (sites, sessions) => sites.map((site, index) => {
 const sitesForStep = (sites, { target, stages, observed }) => sites.map((site) => {
 	const { member: name } = site;
 	// `destination` is what the host has at the paths of the new layout.
-	const { unconfirmed, binaries, files } = (0,_plan_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w4)(observed, { name }).destination ?? {};
+	const { unconfirmed, binaries, files } = (0,_plan_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, { name }).destination ?? {};
 	const wasMoveInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey;
 	if (wasMoveInterrupted || (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersInNewLayout */ .XL)(stages).includes(name))
 		return makeSite(site, target);
@@ -45663,4 +45828,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1257,7 +1257,10 @@ var pki_certificate = __webpack_require__(14839);
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/init/describe.ts
+
 
 
 
@@ -1316,7 +1319,7 @@ const inputsForMembers = (desired, hosts, login) => {
 };
 const hostLine = (member, host, login) => {
 	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
-	const addressing = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
+	const addressing = addressingOf(member, host ? (0,installation/* installationOn */.ae)(host).unitText : '', settings);
 	const { address } = addressing;
 	const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
 	const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
@@ -1346,7 +1349,7 @@ const inputsForMember = (desired, member, host, settings) => {
 			? ''
 			: systemdSettings.join('\n'),
 	};
-	const unit = (0,current_member/* unitTextOf */.X7)(host);
+	const unit = (0,installation/* installationOn */.ae)(host).unitText;
 	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
 		return { inputs: common, inexpressibleFacts: [] };
 	const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings);
@@ -2621,4 +2624,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -416,7 +416,7 @@ const withAuthenticationStatus = async ({ desired }, sites, observed, draft) => 
 	const serving = (0,gateway/* memberSites */.$f)(desired, sites).find(({ member }) => observed.cluster?.statuses?.some((status) => status.member === member.name));
 	if (serving === undefined)
 		return observed;
-	const member = (0,settings_settings/* atCurrentAddress */.D2)(serving.member, (0,hosts/* hostOf */.w4)(observed, serving.member));
+	const member = (0,settings_settings/* atCurrentAddress */.D2)(serving.member, (0,hosts/* hostOf */.w)(observed, serving.member));
 	const { authentication } = await (0,observe/* readAuthentication */.LT)({ ...serving, member });
 	return authentication === undefined
 		? observed
@@ -571,7 +571,7 @@ const requireRequestedTls = async ({ ci, progress, desired }, sites, observed) =
 	const results = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
 		name: member.name,
 		...(await (tls === 'only'
-			? checkPlainHttpRefused(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w4)(observed, member)))
+			? checkPlainHttpRefused(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w)(observed, member)))
 			: checkTlsServed(site, member))),
 	})));
 	const problems = results.flatMap(({ name, problems }) => problems.map((text) => `${name}: ${text}`));
@@ -787,4 +787,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');

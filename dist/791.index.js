@@ -151,91 +151,6 @@ const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_I
 
 /***/ }),
 
-/***/ 67208:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Tn: function() { return /* binding */ valuesInEffect; },
-/* harmony export */   YJ: function() { return /* binding */ isPlainValue; },
-/* harmony export */   aG: function() { return /* binding */ withEtcdctlPair; },
-/* harmony export */   nI: function() { return /* binding */ replaceFlagValues; },
-/* harmony export */   r4: function() { return /* binding */ renderFirstStart; },
-/* harmony export */   rT: function() { return /* binding */ withoutDataPathChecks; },
-/* harmony export */   sO: function() { return /* binding */ withVariables; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
-/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-
-
-
-
-const isPlainValue = (value) => /^[\w@:/.,=+[\]-]*$/.test(value);
-const VALUE = String.raw `(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`;
-const flagPattern = (name) => new RegExp(String.raw `(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g');
-const variablePattern = (name) => {
-	const variable = (0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name);
-	const equals = String.raw `[ \t]+=[ \t]*|=(?:(?<=^${variable}=)[ \t]+)?`;
-	return new RegExp(String.raw `(?<=^|[\s"'=])(${variable}(?:${equals}))${VALUE}`, 'gm');
-};
-const replaceFlagValues = (text, flags) => flags.reduce((changed, { name, value }) => {
-	const replace = (_, before, quote = '') => `${before}${quote}${value}${quote}`;
-	return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace);
-}, text);
-const withEtcdctlPair = (text, pair) => text.replace(/^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm, (_, before, part) => before + pair[part]);
-const variableAssignmentLines = (flags, prefix = '') => flags.map(({ name, value }) => `${prefix}${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name)}=${value}\n`).join('');
-const withVariables = (unitText, flags) => flags.length === 0
-	? unitText
-	: `${unitText.trimEnd()}\n\n[Service]\n${variableAssignmentLines(flags, 'Environment=')}`;
-const valuesInEffect = (unitText, name) => {
-	const values = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).flatMap(({ section, key, value }) => section === 'Service' && key === name ? [value] : []);
-	return values.slice(values.lastIndexOf('') + 1);
-};
-const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/;
-const requiresData = (layout, key, value) => PATH_CHECK.test(key) &&
-	[`${layout.dataDir}/member`, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)].some((directory) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, directory));
-const withoutDataPathChecks = (unitText, layout) => unitText
-	.split('\n')
-	.filter((line) => !requiresData(layout, line.split('=')[0].trim(), line.slice(line.indexOf('=') + 1).trim()))
-	.join('\n');
-const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].flatMap((kind) => {
-	const all = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind));
-	const retained = all.filter(({ key, value }) => !requiresData(layout, key, value));
-	if (retained.length === all.length)
-		return [];
-	return ['[Unit]', `${kind}PathExists=`, ...retained.map(({ key, value }) => `${key}=${value}`)];
-});
-const JOIN_HEADING = '# Written by etcd-deploy, which removes this file once the member has joined.';
-const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) => {
-	const lifted = layout ? linesLiftingDataChecks(unitText, layout) : [];
-	const dropIn = (...lines) => [JOIN_HEADING, ...lifted, '[Service]', ...lines, ''].join('\n');
-	if (config === undefined) {
-		const [line = ''] = valuesInEffect(unitText, 'ExecStart');
-		// etcd exits if both a flag and its variable are set.
-		const variables = flags.filter(({ name }) => !flagPattern(name).test(line));
-		const start = variables.length < flags.length ? ['ExecStart=', `ExecStart=${replaceFlagValues(line, flags)}`] : [];
-		return {
-			dropIn: dropIn(...start, `EnvironmentFile=${settingsPath}`),
-			settings: variableAssignmentLines(variables),
-		};
-	}
-	const { path, lines: configText } = config;
-	const changed = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(configText, flags);
-	if (changed === undefined || !isPlainValue(path))
-		return undefined;
-	return {
-		// Mounting the changed file over the original keeps the command line as it is. systemd before 233 ignores
-		// the mount, so grep stops the start unless it sees our heading. `PermissionsStartOnly=no` makes grep run
-		// with the same mounts as etcd.
-		dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${path}`),
-		settings: `${JOIN_HEADING}\n${changed}`,
-	};
-};
-
-
-/***/ }),
-
 /***/ 55158:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1267,8 +1182,8 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /* harmony export */   Y: function() { return /* binding */ adoptedRenewal; },
 /* harmony export */   x: function() { return /* binding */ withPredictedRenewal; }
 /* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
@@ -1277,8 +1192,10 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
 /* harmony import */ var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17247);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34321);
+
 
 
 
@@ -1299,29 +1216,29 @@ const withPredictedRenewal = (files) => {
 		peerCertificate: asRenewed(files.peerCertificate),
 	};
 };
-const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => {
-	const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]];
+const keyPairsOf = (host) => ['server', 'peer'].flatMap((role) => {
+	const [certificate, key] = [host.files[`${role}Certificate`], host.files[`${role}Key`]];
 	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(certificate?.text ?? '');
-	const caPem = (role === 'peer' ? adopted?.peerCaPem : files.ca?.text) ?? '';
+	const caPem = (role === 'peer' ? (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host) : host.files.ca?.text) ?? '';
 	const isPredicted = certificate !== undefined && 'names' in certificate;
 	return certificate && key && leaf && !isPredicted ? [{ role, certificate, key, leaf, caPem }] : [];
 });
 const renewalRequestFor = (desired, { leaf }) => {
 	const { sans, subject, key } = desired.certificates;
 	return {
-		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-sans') ? sans : [] }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && { subject }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-key') && { key }),
+		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-sans') ? sans : [] }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && { subject }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-key') && { key }),
 	};
 };
 const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
 const requestedChanges = (desired, pair, others) => {
 	const request = renewalRequestFor(desired, pair);
-	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-key') ? pair.leaf.key : request.key;
-	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
+	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-key') ? pair.leaf.key : request.key;
+	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
 	return [
 		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
 	];
 };
 const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
@@ -1364,7 +1281,7 @@ const renewalObstacle = (desired, pair, host, isRequested) => {
 		};
 };
 const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
-	const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n');
+	const trusted = [host.files.ca?.text, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host)].join('\n');
 	const present = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)([trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'));
 	const unknown = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem).filter((ca) => !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(ca.pem + caPem, trusted) &&
 		!present.some((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .isSameCa */ .Rj)(one, ca) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(one.pem + caPem, ca.pem)));
@@ -1377,18 +1294,18 @@ const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
 };
 const keyWarnings = (desired, host, pair, isSharedAfter) => {
 	const { path, mode } = pair.key;
-	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
+	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .migrationAdviceSuffix */ .eN)(host)}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .migrationAdviceSuffix */ .eN)(host)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
 };
 const reviewPeerUsages = ({ members }, { certificate, leaf }, host, others) => {
 	const isPeerCertificate = certificate.text === host.files.peerCertificate?.text;
 	const missing = isPeerCertificate ? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others)) : [];
 	// Any host could present another server's public certificate, to get a key and clientAuth for its names.
-	const isOwn = members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__/* .peerAddressOf */ .uN)(member)));
+	const isOwn = members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .peerAddressOf */ .uN)(member)));
 	if (isOwn)
 		return { reasons: missing, warnings: [] };
 	const warnings = missing.map((clause) => `${certificate.path} ${clause}, which is not added, because the certificate is not valid for the member's peer address; do not restart the member until you have replaced the file with the tool that issued it`);
@@ -1432,7 +1349,7 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 		pairs,
 		renewalReasons: [...new Set(decisions.flatMap((one) => one.renewalReasons))],
 		findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
-		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
 		warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
 	};
 };
@@ -1691,7 +1608,7 @@ const flagsForPeers = (member, host) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: listenUrl }),
 	];
 };
-const isLoneMemberUnreachable = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w4)(observed, member)));
+const isLoneMemberUnreachable = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member)));
 
 
 /***/ }),
@@ -1798,7 +1715,7 @@ const planContainers = (runDesired, observed) => {
 const refusalOfIncompleteAdopted = (desired, observed) => {
 	const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData);
 	const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-		const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
+		const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
 		const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .layoutOf */ .aH)(desired, member);
 		const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name);
 		if (adopted && !hasData) {
@@ -1881,7 +1798,7 @@ const bootstrapFindings = (desired, observed) => [
 	...reachabilityFindings(desired.members, observed),
 ];
 const newMemberFindings = (desired, observed, member, { expectsFiles } = { expectsFiles: false }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
 		...portFindings(desired, host),
 		...conflictingEtcdFindings(desired, member, host),
@@ -1971,7 +1888,7 @@ const portFindings = ({ etcd }, { listeners, service }) => {
 const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const isFormed = hasFormedCluster(desired, observed);
 	const hosts = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
 		const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(desired, member, host);
 		const phase = isFormed && host.process !== undefined ? 'formed' : 'starting';
 		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
@@ -1986,7 +1903,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
 	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentNotesAndWarnings */ .Xv)(desired, observed);
 	const notes = [
-		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member), desired.layout)),
+		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member), desired.layout)),
 		...remarks.notes,
 		...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__/* .otherEtcdNotes */ .Ge)(desired, observed),
 		...destroyedNotes(observed),
@@ -2014,7 +1931,7 @@ const destroyedNotes = ({ hosts }) => {
 		: [];
 };
 const hasFormedCluster = (desired, observed) => observed.cluster !== undefined ||
-	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member).service.activeState === 'active');
+	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member).service.activeState === 'active');
 
 
 /***/ }),
@@ -2073,7 +1990,7 @@ const layoutInUnit = (desired, host) => {
 	return { ...layout, ...(0,_unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .retainedDirectories */ .qs)({ ...desired, unsetInputs: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .RETAINED_INPUTS */ .$A }, [present]) };
 };
 const classifyHost = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
 	const { dataDir } = desired.layout;
 	const marker = host.bootstrapMarker;
 	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .bootstrapMarker */ .Zn)(desired));
@@ -2153,7 +2070,7 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
 	return undefined;
 };
 const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .stoppedOtherEtcds */ .$A) => {
-	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
 	const [first] = conflicts;
 	const clause = conflicts.map((other) => other.clause).join('; and ');
 	return first && { member: member.name, kind: 'foreign', next: first.next, clause };
@@ -2200,17 +2117,17 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78332);
 /* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
-/* harmony import */ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(62218);
+/* harmony import */ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62218);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2233,23 +2150,23 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
-	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
-	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject);
+	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject);
 };
-const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) || []);
+const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz) || []);
 const isNameRejected = (host, hosts) => {
 	const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
 	const rejects = (other) => allowedNamesOn(other).length > 0 &&
-		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
-	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(other));
+		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .peerCaOn */ .U$)(other));
 	return others.every(rejects) && others.some(trusts);
 };
-const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) ?? '';
+const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz) ?? '';
 const withAllowedNames = (desired, value) => ({
 	...desired,
 	etcd: {
 		...desired.etcd,
-		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz, value }],
+		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
 const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
@@ -2261,14 +2178,14 @@ const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)];
 	if (allowedNow.length === 0 && allowedAtEnd === '')
 		return undefined;
-	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name));
+	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowed, name));
 	// An intermediate step never allows a name that is rejected now.
 	const namesInUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAllowedNow);
 	const allowedMeanwhile = (...names) => allowedAtEnd === '' || allowedNow.length === 0
 		? ''
-		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
-	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
-		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowedAtEnd, name));
+		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
+	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
+		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowedAtEnd, name));
 		return areAllAllowedAtEnd
 			? undefined
 			: { kind: 'renew', desired: withAllowedNames(runDesired, allowedMeanwhile()) };
@@ -2277,16 +2194,16 @@ const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	if (subject === undefined)
 		return undefined;
 	const withOldSubject = { ...runDesired, certificates: { ...runDesired.certificates, subject } };
-	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))) };
+	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject))) };
 };
 const interimSubject = ({ certificates }, members, isAllowedNow) => {
 	const subjects = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
 		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(text, ca.text)))
-		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(file) ?? [])
-		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSubject */ .jj)(subject).length === 0);
+		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSubject */ .jj)(subject).length === 0);
 	if (subjects[0])
-		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .mostCommon */ .fA)(subjects, subjects[0]);
+		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_8__/* .mostCommon */ .fA)(subjects, subjects[0]);
 	const allRestrictNames = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
 	const name = allRestrictNames ? allowedNamesOn(members[0])[0]?.split(',').find(isAllowedNow) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
@@ -2295,9 +2212,9 @@ const interimSubject = ({ certificates }, members, isAllowedNow) => {
 const explainCnChangeStep = (plan, { kind }, runDesired) => {
 	if (plan.kind === 'blocked')
 		return plan;
-	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
+	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
 	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_12__/* .onlyCleansUp */ ._E)(plan)) {
-		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz} that is not in their units`;
+		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(COMMON_NAMES_REFUSED, {
 			findings: [
@@ -2314,22 +2231,22 @@ const describeName = (name) => (name === '' ? 'no common name' : `the common nam
 const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const asInputText = (flags) => flags.map(({ name, value }) => `--${name}=${value}`).join('\n');
 const adviceToAllow = (desired, value, purpose = '') => ({
-	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
-	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz],
+	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
+	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz],
 	advice: { set: { 'etcd-args': asInputText(withAllowedNames(desired, value).etcd.args) } },
 });
 const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
 	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired))
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
-	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
-	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
+	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name), {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowed, name), {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
 			...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
 		}),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
@@ -2341,33 +2258,33 @@ const peerNameFindings = (desired, { hosts }) => {
 	];
 };
 const adoptedPeerNameFindings = (desired, members) => {
-	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz);
+	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz);
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
-	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(requestedValue, name));
-	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject);
+	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(requestedValue, name));
+	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject);
 	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
-	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, newName));
+	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowed, newName));
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(rejectedNames.length > 0, {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
-			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
+			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
 		}),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isRenamed && rejectingValue !== undefined, {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
-			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
-			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later)`,
-			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz],
+			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
+			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .NAME_LISTS_SINCE */ .DR} or later)`,
+			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
 const multipleCnFindings = (runDesired, target) => {
 	const { version } = target.release;
 	const allowed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(target) ? '' : requestedAllowedNames(target);
-	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(target.certificates.subject);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .supportsAllowedCnList */ .qb)(version), {
+	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(target.certificates.subject);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .supportsAllowedCnList */ .qb)(version), {
 		kind: 'peer-name-list',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
@@ -2380,17 +2297,17 @@ const clientNameFindings = (desired, { hosts }) => {
 		return [];
 	const members = hostsOfMembers(hosts);
 	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired)
-		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz)
+		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz)
 		: requestedAllowedNames(desired);
 	const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
-	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))];
-	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
-	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
+	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject))];
+	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
+	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
 		kind: 'client-named-like-members',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('client-certificates'),
-		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .IMPERSONATES_MEMBER */ .Sj}`,
+		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .IMPERSONATES_MEMBER */ .Sj}`,
 		next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
-		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz],
+		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz],
 	}));
 };
 
@@ -2405,20 +2322,16 @@ const clientNameFindings = (desired, { hosts }) => {
 /* harmony export */   ib: function() { return /* binding */ reviewReissuedCas; },
 /* harmony export */   nc: function() { return /* binding */ refusalOfExpiredCa; }
 /* harmony export */ });
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16887);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
-/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41005);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-
-
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
 
 
 
@@ -2430,47 +2343,43 @@ const clientNameFindings = (desired, { hosts }) => {
 
 
 const casInUse = (host) => {
-	const { files, adopted: otherToolsSetup } = host; // Its `layout.adopted` has the TLS files of that tool.
+	const { files } = host;
+	const { peerCa, plainPorts } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .installationOn */ .ae)(host);
 	const ports = [
 		['client', files.serverCertificate, files.ca?.text ?? '', files.ca?.path],
-		[
-			'peer',
-			files.peerCertificate,
-			(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(host),
-			(otherToolsSetup?.layout.adopted?.files.peerCa ?? files.ca)?.path,
-		],
+		['peer', files.peerCertificate, peerCa?.pem ?? '', peerCa?.path],
 	];
 	const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
-		if (!certificate || ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_0__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .nextStartFlags */ .VP)(host), port)))
+		if (!certificate || plainPorts.includes(port))
 			return [];
-		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
+		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
 		if (ca === undefined)
 			return [];
-		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem))
+		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .bundleContains */ ._g)(caPem, ca.pem))
 			return { ca, path: caPath, isInCaFile: true };
 		// To plan a run's later steps, the planner simulates the hosts after the earlier ones. A certificate that
 		// is yet to be issued then has the field `names` and only a stand-in text, so its chain is not reported.
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false });
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false });
 	});
 	return [...new Map(found.map((one) => [one.path + one.ca.pem, one])).values()];
 };
-const describeCaInUse = ({ ca, path }, now) => `the CA certificate ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(ca.subject)} in ${path} ${ca.notAfter < now ? 'expired' : 'expires'} at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(ca.notAfter)}`;
+const describeCaInUse = ({ ca, path }, now) => `the CA certificate ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(ca.subject)} in ${path} ${ca.notAfter < now ? 'expired' : 'expires'} at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTimestamp */ .Ey)(ca.notAfter)}`;
 const refusalOfExpiredCa = (desired, { hosts, cluster }, now) => {
 	const members = hosts.filter(({ hasMemberData }) => hasMemberData);
 	// A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if
 	// etcd-deploy installed it, because a restart then replaces its CA file.
-	if (members.length === 1 && (cluster !== undefined || !members.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)))
+	if (members.length === 1 && (cluster !== undefined || !members.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)))
 		return undefined;
 	const findings = members.map((host) => expiredCaFindings(desired, host, now));
 	if (findings.some(({ length }) => length === 0))
 		return undefined;
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blockedIfAny */ .mV)("the members' CA has expired", findings.flat());
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blockedIfAny */ .mV)("the members' CA has expired", findings.flat());
 };
 const expiredCaFindings = ({ layout }, host, now) => casInUse(host)
 	.filter(({ ca, isInCaFile }) => isInCaFile && ca.notAfter < now)
 	.map((used) => ({
 	kind: 'issuer-not-trusted',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member),
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(host.member),
 	problem: describeCaInUse(used, now),
 	next: host.adopted
 		? `reissue that CA with the same name and key and set ca-cert to it; then stop ${host.adopted.layout.serviceName} on all hosts, replace the expired certificate in ${used.path} on each, and deploy again`
@@ -2478,7 +2387,7 @@ const expiredCaFindings = ({ layout }, host, now) => casInUse(host)
 }));
 const expiredCaAdvice = (serviceName, caPath) => `stop ${serviceName} on all hosts, replace ${caPath} on each with ca-cert, and run again`;
 const reviewReissuedCas = ({ certificates: { caPem, renewBeforeMs } }, host, renewed, now) => {
-	const outdated = casInUse(host).filter(({ ca, path }) => !renewed.includes(path) && (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== ca);
+	const outdated = casInUse(host).filter(({ ca, path }) => !renewed.includes(path) && (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem), now) !== ca);
 	const isDue = ({ ca }) => ca.notAfter.getTime() - now.getTime() < renewBeforeMs;
 	const toFinding = (used) => ({
 		kind: 'adopted-ca-differs',
@@ -2492,7 +2401,7 @@ const reviewReissuedCas = ({ certificates: { caPem, renewBeforeMs } }, host, ren
 				.filter((used) => !isDue(used))
 				.map(toFinding)
 				.map(({ problem, next }) => `${problem}; ${next}`),
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(host.process?.caChangedSince, CA_NOT_LOADED),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.process?.caChangedSince, CA_NOT_LOADED),
 		],
 	};
 };
@@ -2699,11 +2608,14 @@ var plan_kind = __webpack_require__(93095);
 var plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/release/foreign-patch.ts
 
 
-const foreignVersion = ({ host }) => host.adopted?.program.version ?? '';
-const startsForeignBinary = ({ host: { adopted } }) => adopted !== undefined && adopted.layout.adopted?.program === adopted.program.path;
+
+const foreignVersion = ({ host }) => (0,installation/* installationOn */.ae)(host).foreignBinary?.version ?? '';
+const startsForeignBinary = ({ host }) => (0,installation/* installationOn */.ae)(host).foreignBinary?.isStarted === true;
 const foreignPatchFindings = ({ release: { version: to }, allowDowngrade }, changes) => {
 	const losingPatch = changes.filter((change) => change.restartCauses.has('release') &&
 		!change.keepsVersion &&
@@ -3111,7 +3023,7 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w)(observed, member);
 	const { release } = desired;
 	const version = release.isRetained ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_18__/* .currentVersionOf */ .dd)(host, observed.cluster) : release.version;
 	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
@@ -3121,7 +3033,7 @@ const memberChange = (desired, observed, member, context) => {
 	return release.isRetained ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w)(observed, member);
 	const moves = moved.filter((entry) => entry.member.name === member.name);
 	const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name);
 	const isActive = host.service.activeState === 'active';
@@ -3169,7 +3081,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	return {
 		member,
 		host,
-		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .isMemberDown */ .Rd)(observed, member),
+		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .isMemberDown */ .R)(observed, member),
 		isCertRejected: replacesRejected && renewsWithoutRestart,
 		isLeader: status?.isLeader ?? false,
 		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .linksFixedByRestartOf */ .Zw)(desired, observed, member) : undefined,
@@ -4274,7 +4186,7 @@ const checkHost = (planned) => CHECKS.filter(({ blocks }) => blocks.some((task) 
 const dataChangeFindings = (desired, observed, member, copies) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
 	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 	observed,
-	host: (0,hosts/* hostOf */.w4)(observed, member),
+	host: (0,hosts/* hostOf */.w)(observed, member),
 	tasks: new Set(['move-or-rewrite-data']),
 	copies,
 }));
@@ -4356,8 +4268,10 @@ const describeMembershipEffect = (stages) => {
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
 /* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54374);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
-/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+
 
 
 
@@ -4380,7 +4294,7 @@ const hasReusableCaFile = (layout, caPem, host) => {
 	return isReadable && (mode & 0o022) === 0;
 };
 const ownershipOn = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
 	const { layout, certificates } = desired;
 	const isMember = isMemberHost(observed, member);
 	const inUse = directoriesInUse(layout, host);
@@ -4389,21 +4303,22 @@ const ownershipOn = (desired, observed, member) => {
 	const isOurCaDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(layout.caDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_5__/* .separateCaDir */ .P6)(layout.serviceName)));
 	const ownsCaDir = isOurCaDir || (isMember && inUse.caDir === layout.caDir);
 	// A retired member may have run the binaries of the tool that first installed it.
-	const ranForeignEtcd = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .unitRequiresWal */ .hk)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host), layout) && foreignEntryAt(host, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')) !== undefined;
+	const ranForeignEtcd = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .unitRequiresWal */ .hk)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText, layout) &&
+		foreignEntryAt(host, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')) !== undefined;
 	const leftovers = ownsCaDir ? undefined : leftoverTlsFiles(layout, certificates.caPem, host);
 	// Our certificate next to it does not make a CA file ours, because a member may have shared that file.
 	const sharesCaFile = factsAtTargetPaths(host).hasOlderCaFile === true &&
 		!isOurCaDir &&
 		(!ownsCaDir || host.bootstrapMarker !== undefined);
 	return {
-		unit: isMember || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host)),
+		unit: isMember || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText),
 		binaries: isOurBinDir || ((isMember || ranForeignEtcd) && inUse.binDir === layout.binDir),
 		ca: !sharesCaFile && (leftovers?.ca ?? true),
 		pair: leftovers?.pair ?? true,
 	};
 };
 const isMemberHost = (observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
 	const current = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMemberOn */ .Pv)(host);
 	if (current === undefined)
 		return false;
@@ -4411,7 +4326,7 @@ const isMemberHost = (observed, member) => {
 		return true;
 	return current.managedBy === 'etcd-deploy'
 		? host.service.unitFileState === 'enabled'
-		: observed.cluster !== undefined && (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAddressesOf */ .m_)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host), member);
+		: observed.cluster !== undefined && (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAddressesOf */ .m_)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText, member);
 };
 const directoriesInUse = (layout, host) => {
 	if (host.adopted)
@@ -4419,11 +4334,11 @@ const directoriesInUse = (layout, host) => {
 			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(host.adopted.program.path),
 			caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(host.files.serverCertificate?.path ?? ''),
 		};
-	const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host));
+	const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths, } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText);
 	return { binDir, caDir: hasOurTlsPaths ? caDir : layout.caDir };
 };
 const ourUnitsOn = (host) => [
-	(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host),
+	(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText,
 	...[host.destroyed, ...(host.destroyedOthers ?? []), ...(host.otherStoppedEtcds ?? [])].map((service) => service?.unitText ?? ''),
 ].filter(_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru);
 const leftoverTlsFiles = (layout, caPem, host) => {
@@ -4433,7 +4348,7 @@ const leftoverTlsFiles = (layout, caPem, host) => {
 	if (serverCertificate === undefined)
 		return { ca: false, pair: isInUnit };
 	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(serverCertificate.text);
-	const covers = (address) => certificate !== undefined && (0,_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(certificate, address);
+	const covers = (address) => certificate !== undefined && (0,_links_js__WEBPACK_IMPORTED_MODULE_8__/* .coversAddress */ .x1)(certificate, address);
 	const hasOurLink = host.binaries.etcd !== undefined && !foreignEntryAt(host, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'));
 	const wasIssuedForCluster = (units.length > 0 || hasOurLink || host.destination !== undefined) &&
 		serverKey?.mode === '600' &&
@@ -4593,7 +4508,7 @@ const plannedWrites = (stages, { name }) => stages
 }))
 	.flatMap((work) => WRITES[work] ?? []);
 const writesOfRejoin = ({ target, observed, now }, member) => {
-	const host = (0,hosts/* hostOf */.w4)(observed, member);
+	const host = (0,hosts/* hostOf */.w)(observed, member);
 	return [
 		...(0,findings/* when */.z)((0,differences/* releaseDifferences */.mR)(target, host).length > 0, 'install-release'),
 		...(0,findings/* when */.z)((0,differences/* certificateDifferences */.G)(target, member, host, now).length > 0, 'place-certificates'),
@@ -4609,7 +4524,7 @@ const conflictsOn = (planned, member, stages) => {
 	const writes = new Set(rejoins ? writesOfRejoin(planned, member) : plannedWrites(stages, member));
 	if (writes.size === 0)
 		return [];
-	const host = (0,hosts/* hostOf */.w4)(observed, member);
+	const host = (0,hosts/* hostOf */.w)(observed, member);
 	const owns = (0,file_ownership/* ownershipOn */.Fj)(target, observed, member);
 	const from = (input, problems) => problems.map((problem) => ({ member, input, problem }));
 	return [
@@ -4905,12 +4820,12 @@ const describeRaftPosition = (cluster) => {
 
 
 const coversAddressesOf = (member, observed) => {
-	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member).files.serverCertificate?.text ?? '');
+	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w)(observed, member).files.serverCertificate?.text ?? '');
 	const addresses = [member.address, member.peer ?? member.address];
 	return certificate !== undefined && addresses.every((address) => (0,_links_js__WEBPACK_IMPORTED_MODULE_2__/* .coversAddress */ .x1)(certificate, address));
 };
 const mustKeepCertificate = ({ certificates }, observed, member, now) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w)(observed, member);
 	return (certificates.rotation !== 'finish' &&
 		(0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOtherIssuer */ .u)(certificates, host) &&
 		coversAddressesOf(member, observed) &&
@@ -4936,7 +4851,7 @@ const mustKeepCertificate = ({ certificates }, observed, member, now) => {
 /* harmony export */   x1: function() { return /* binding */ coversAddress; }
 /* harmony export */ });
 /* unused harmony export unreachedPeers */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
@@ -4947,11 +4862,13 @@ const mustKeepCertificate = ({ certificates }, observed, member, now) => {
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
 /* harmony import */ var _pki_verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
 /* harmony import */ var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77251);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
 /* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(34321);
+
 
 
 
@@ -4975,14 +4892,13 @@ const hasUnusableCertificate = (host, hosts, now) => {
 		return true;
 	const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
 	const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
-	const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host), port);
+	const { plainPorts, usesPeerPair } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .installationOn */ .ae)(host);
+	const isUnused = (port) => plainPorts.includes(port);
 	// An expired server certificate also takes the member out of service.
-	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('client'), serverCert)];
+	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!isUnused('client'), serverCert)];
 	if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
 		return true;
-	// Adopted members (set up by another tool) that use plain HTTP or auto-TLS for peers need no key pair.
-	const configuredFiles = host.adopted?.layout.adopted?.files;
-	if (configuredFiles?.peerCertificate.path === '')
+	if (!usesPeerPair)
 		return false;
 	// etcd does not start if a configured key pair is missing, even if no port uses it.
 	if (peerCert === undefined || key === undefined)
@@ -4994,14 +4910,14 @@ const hasUnusableCertificate = (host, hosts, now) => {
 	const certificatePem = certificate?.text ?? '';
 	// A certificate for the wrong addresses counts only if every host trusts its CA. Otherwise the member's own
 	// CA file may be wrong, and a new certificate would not help.
-	const isTrusted = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificatePem, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(other));
+	const isTrusted = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificatePem, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .peerCaOn */ .U$)(other));
 	if (coversNoOwnAddress(host, peerCert) && hosts.every((other) => !other.files.ca || isTrusted(other)))
 		return true;
 	// The CAs that a process trusts are unknown if its CA file is missing or has changed since its start.
 	// Assume that it trusts the certificate, so that only problems unrelated to the CA count.
-	const caPems = hosts.map((other) => other.files.ca === undefined || other.adopted?.peerCaPem === '' || other.process?.caChangedSince
+	const caPems = hosts.map((other) => other.files.ca === undefined || !(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .installationOn */ .ae)(other).peerCa || other.process?.caChangedSince
 		? peerCert.pem
-		: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(other));
+		: (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .peerCaOn */ .U$)(other));
 	const usages = requiredPeerUsages(host, hosts);
 	return (0,_pki_verify_js__WEBPACK_IMPORTED_MODULE_7__/* .whyAllPeersReject */ .Mc)({ certificatePem, usages }, caPems, clocks) !== undefined;
 };
@@ -5015,7 +4931,7 @@ const requiredPeerUsages = (host, hosts) => {
 	if (!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
 		return _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .MEMBER_USAGES */ .y;
 	const peers = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData);
-	const isVerified = peers.length > 0 && peers.every((peer) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(peer) !== '');
+	const isVerified = peers.length > 0 && peers.every((peer) => (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .peerCaOn */ .U$)(peer) !== '');
 	const flags = (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host);
 	return isVerified && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)(flags, 'peer') ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .peerCertificateUsages */ .Iz)(flags) : [];
 };
@@ -5034,23 +4950,23 @@ const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 };
 const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
 const unreachedPeers = (desired, observed, member) => {
-	const { connectedPeerIds } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
+	const { connectedPeerIds } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
 	if (connectedPeerIds === undefined || observed.cluster === undefined)
 		return [];
 	const { members: listed, statuses } = observed.cluster;
 	const isUp = ({ name }) => statuses?.some((status) => status.member === name) ??
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { ...member, name }).service.activeState === 'active';
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, { ...member, name }).service.activeState === 'active';
 	return desired.members.filter((other) => {
 		const id = listed.find(({ name }) => name === other.name)?.id;
 		return other.name !== member.name && id !== undefined && isUp(other) && !connectedPeerIds.includes(id);
 	});
 };
 const peerProxyVariable = (observed, member, others) => {
-	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
+	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
 	const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) ?? [];
 	return others.flatMap(({ peerUrl }) => {
 		const port = Number(/:(\d+)$/.exec(peerUrl)?.[1]);
-		return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
+		return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_16__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
 	})[0];
 };
 const proxyReasons = (desired, observed, member) => {
@@ -5063,7 +4979,7 @@ const proxyReasons = (desired, observed, member) => {
 		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`];
 };
 const linksFixedByRestartOf = (desired, observed, member) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member));
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member));
 	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
 		return 'both-ways';
 	return proxyReasons(desired, observed, member).length > 0 ? 'outgoing' : undefined;
@@ -5082,7 +4998,7 @@ const proxyWarnings = (desired, observed, member) => {
 	];
 };
 const linkFindings = (desired, observed, fixedByRestart, exempt = []) => {
-	const withUncoveredSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
+	const withUncoveredSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, { name })).length > 0, name));
 	const unreached = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
 	const isUnreached = (from, to) => unreached.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
@@ -5105,7 +5021,7 @@ const linkFindings = (desired, observed, fixedByRestart, exempt = []) => {
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(name),
 			problem: `has no outgoing connection to ${namesWithCommas(others)}`,
 			next: LINK_ADVICE,
-			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { name })),
+			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, { name })),
 		};
 	});
 };
@@ -6131,7 +6047,7 @@ const inputsImplyLayoutMigration = (desired, hosts) => {
 };
 const portsMatchOtherService = (desired, observed, explicit) => explicit.serviceName === undefined &&
 	(explicit.peerPort ?? explicit.clientPort) !== undefined &&
-	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .stoppedOtherEtcds */ .$A].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)).some(({ relation }) => relation === 'member')));
+	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .stoppedOtherEtcds */ .$A].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)).some(({ relation }) => relation === 'member')));
 const searchCriteria = (desired, observed, explicit) => {
 	const { hosts } = observed;
 	if (portsMatchOtherService(desired, observed, explicit))
@@ -6598,7 +6514,7 @@ const findDataMoves = (desired, observed) => {
 		return [];
 	const to = { data: desired.layout.dataDir, wal: (0,paths/* walDirFlag */.iE)(desired.layout) };
 	const candidates = desired.members.flatMap((member) => {
-		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w)(observed, member);
 		// A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
 		const from = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted ? undefined : currentDirectories(host);
 		if (from === undefined || (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) === undefined)
@@ -6614,19 +6530,19 @@ const refusalWithoutMoveData = (desired, observed) => {
 	if (cluster === undefined)
 		return undefined;
 	const { members, leaving = [], prune, layout } = desired;
-	const neededMoves = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
+	const neededMoves = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member).process !== undefined);
 	if (neededMoves.length === 0 || (0,membership_change/* membershipChange */.pA)(desired, observed))
 		return undefined;
 	const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* findListedMember */.TB)(cluster, peerUrl));
 	const dataDirs = members
 		.filter(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl))
-		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w4)(observed, member))?.data ?? []);
+		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w)(observed, member))?.data ?? []);
 	// The directories differ from each other, and some member has no data in the requested one.
-	const hasMixedDirs = new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
+	const hasMixedDirs = new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !(0,state_hosts/* hostOf */.w)(observed, member).hasMemberData);
 	if (!changesMembers && !hasMixedDirs)
 		return undefined;
 	const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`;
-	const findings = neededMoves.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member), /* isListKnown */ true).map((finding) => ({
+	const findings = neededMoves.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member), /* isListKnown */ true).map((finding) => ({
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 		...finding,
 		...(hasMixedDirs && finding.advice?.set?.['move-data'] !== undefined && { next }),
@@ -6657,22 +6573,22 @@ const planDataMoves = (desired, observed, dataMoves) => {
 	const namesToStop = dataMoves.map(({ member }) => member.name);
 	const namesWithMoves = dataMoves.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
 	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !namesToStop.includes(name) && (0,member_list/* findListedMember */.TB)(cluster, peerUrl) !== undefined);
-	const hosts = dataMoves.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
+	const hosts = dataMoves.map(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member));
 	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
 		...dataMoves.flatMap(({ member, moves }) => {
-			const copies = copiesOfMove(desired.layout, (0,state_hosts/* hostOf */.w4)(observed, member), (0,database/* largestDatabase */.YW)(observed), moves);
+			const copies = copiesOfMove(desired.layout, (0,state_hosts/* hostOf */.w)(observed, member), (0,database/* largestDatabase */.YW)(observed), moves);
 			return moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member, copies) : [];
 		}),
-		...dataMoves.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w4)(observed, one.member))),
+		...dataMoves.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w)(observed, one.member))),
 		...learnerDuringMoveFindings(cluster),
 		...listedElsewhereFindings(desired, observed),
 		// The members are started again on the release that they had.
 		...(runningVersion === ''
 			? []
 			: (0,release_and_token/* unknownFlagFindings */.z$)(desired, runningVersion, 'move the data first, and set it in a run after that')),
-		...dataMoves.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)))),
+		...dataMoves.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member)))),
 		...(0,plan_members/* memberChangeFindings */.d)(desired, observed, {
 			staying,
 			joining: [],
@@ -6691,7 +6607,7 @@ const planDataMoves = (desired, observed, dataMoves) => {
 		return (0,blocked/* blocked */.Z5)('the data of members cannot be moved now', { findings });
 	const { clusterId } = cluster;
 	const units = dataMoves.map(({ member }) => {
-		const host = { ...(0,state_hosts/* hostOf */.w4)(observed, member), hasMemberData: true };
+		const host = { ...(0,state_hosts/* hostOf */.w)(observed, member), hasMemberData: true };
 		return { member: member.name, text: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, host, observed.cluster) };
 	});
 	return {
@@ -6699,7 +6615,7 @@ const planDataMoves = (desired, observed, dataMoves) => {
 		clusterId,
 		units,
 		files: units
-			.map(({ member, text }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), text))
+			.map(({ member, text }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), text))
 			.filter(({ before, after }) => before !== after),
 		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: true, dataMoves }),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${namesWithMoves.join(' and ')}${namesWithMoves.length > 1 ? ', one at a time' : ''}`),
@@ -6766,7 +6682,7 @@ const missingDataFindings = ({ layout }, { member, hasMemberData, stoppedUnitDat
 });
 const planAddressCorrection = (desired, observed, moved) => {
 	const listedAtOldAddress = moved.filter(({ member, listEntry, isServing }) => {
-		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w4)(observed, member));
+		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w)(observed, member));
 		if (!isServing || settings === undefined)
 			return false;
 		// The host may have rolled back the restart with TLS, or the run may have ended before that restart.
@@ -6823,9 +6739,9 @@ const planLearnersAndLostMembers = (requested, rawObserved, now) => {
 	// Members that are not in the member list yet are left out, because they join in a later step.
 	const listedOnly = {
 		...inputs,
-		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w4)(rawObserved, learner)) : requested.layout,
+		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w)(rawObserved, learner)) : requested.layout,
 		members: requested.members.filter((member) => {
-			const memberId = (0,state_hosts/* hostOf */.w4)(rawObserved, member).dataIdentity?.memberId;
+			const memberId = (0,state_hosts/* hostOf */.w)(rawObserved, member).dataIdentity?.memberId;
 			return (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
 		}),
 	};
@@ -6853,7 +6769,7 @@ const planLearnersAndLostMembers = (requested, rawObserved, now) => {
 const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* findListedMember */.TB)(cluster, peerUrl)?.isLearner);
 const hasUntrustedCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
 const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
-	const caPem = (0,state_hosts/* hostOf */.w4)(observed, learner).files.ca?.text;
+	const caPem = (0,state_hosts/* hostOf */.w)(observed, learner).files.ca?.text;
 	if (caPem === undefined)
 		return undefined;
 	const certificates = { ...desired.certificates, caPem, issuerPem: caPem };
@@ -6892,7 +6808,7 @@ var obstacles = __webpack_require__(72142);
 
 const inconsistentMemberFindings = ({ members }, observed) => {
 	const foreign = members.flatMap((member) => {
-		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w)(observed, member);
 		const { adopted } = host;
 		const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? [];
 		if (adopted === undefined || (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy' || urls.length === 0)
@@ -6937,7 +6853,7 @@ const inconsistentMemberFindings = ({ members }, observed) => {
 
 
 
-const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).destination);
+const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).destination);
 const planNewLayout = (withNewLayout, runDesired, observed, now) => {
 	const version = observed.cluster?.statuses?.[0]?.version ?? '';
 	const target = { ...withNewLayout, release: { ...withNewLayout.release, version } };
@@ -7002,7 +6918,7 @@ const planLayoutRestarts = (target, observed, now) => {
 };
 const withServiceUser = (host) => ({ ...host, userExists: true });
 const planLayoutChange = (target, observed, member, now) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
 		return undefined;
 	const { destination } = host;
@@ -7331,8 +7247,8 @@ var authentication = __webpack_require__(16905);
 var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var search = __webpack_require__(29292);
-// EXTERNAL MODULE: ./src/plan/state/survivors.ts
-var state_survivors = __webpack_require__(19018);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/members/adopted-limits.ts
 
 
@@ -7357,7 +7273,7 @@ const describePortMismatch = ({ explicitLayout = {} }, member, current) => fitsP
 	? undefined
 	: `at ${member.peerUrl} and ${member.clientUrl}`;
 const describeUnadoptedMismatch = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	// A unit without data is ignored: it may belong to a package that was never used.
 	const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
 	const { configFile } = settings ?? {};
@@ -7375,7 +7291,7 @@ const describeUnadoptedMismatch = (desired, observed, member) => {
 	return hasOtherUrls ? `at ${urls.join(' and ')}` : undefined;
 };
 const otherUrlFindings = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	const current = (0,current_member/* currentMemberOn */.Pv)(host);
 	if (current?.managedBy !== 'other-tool')
 		return [];
@@ -7388,7 +7304,7 @@ const otherUrlFindings = (desired, observed, member) => {
 	return (0,plan_findings/* when */.z)(mismatch !== undefined, {
 		kind: 'adopted-at-other-urls',
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
-		problem: `another tool has set up its ${(0,paths/* unitName */.Cq)(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
+		problem: `another tool has set up its ${(0,paths/* unitName */.Cq)((0,installation/* layoutOn */.Ob)(host, desired.layout))} ${mismatch}`,
 		next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
 		...(canMigrate && { advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }),
 	});
@@ -7396,7 +7312,7 @@ const otherUrlFindings = (desired, observed, member) => {
 const refusalOfAdoptedChange = (desired, observed) => {
 	const isAdoptedCluster = observed.hosts.some(state_adopted/* isAdopted */.YP);
 	const urlFindings = desired.members
-		.filter((member) => !isAdoptedCluster || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w4)(observed, member)))
+		.filter((member) => !isAdoptedCluster || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w)(observed, member)))
 		.flatMap((member) => otherUrlFindings(desired, observed, member));
 	// If no cluster was adopted and only some hosts have another etcd, other checks report it.
 	if (urlFindings.length >= (isAdoptedCluster ? 1 : desired.members.length))
@@ -7409,7 +7325,7 @@ const refusalOfAdoptedChange = (desired, observed) => {
 		!(listEntry.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
 	// `offlineData` is read only if the cluster has no quorum.
 	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member);
-	const forceBlocker = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
+	const forceBlocker = survivor && (0,state_adopted/* whyNotForceable */.ZA)(survivor);
 	const findings = [
 		...moved.map(({ member, listEntry }) => ({
 			kind: 'adopted-member-moves',
@@ -7437,9 +7353,12 @@ const refusalOfAdoptedChange = (desired, observed) => {
 
 // EXTERNAL MODULE: ./src/plan/checks/addresses.ts
 var checks_addresses = __webpack_require__(96881);
+// EXTERNAL MODULE: ./src/plan/state/survivors.ts
+var state_survivors = __webpack_require__(19018);
 // EXTERNAL MODULE: ./src/plan/recovery/start-at-new-address.ts
 var start_at_new_address = __webpack_require__(68107);
 ;// CONCATENATED MODULE: ./src/plan/recovery/cannot-start.ts
+
 
 
 
@@ -7453,7 +7372,7 @@ const refusalIfCannotStart = (desired, observed) => {
 	const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const isQuorumLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed);
 	const findings = hosts.flatMap((host) => [
-		...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
+		...unwritableDataFindings((0,installation/* layoutOn */.Ob)(host, desired.layout), host),
 		// With a quorum, now or after one start, the member list can be given the new address.
 		...(isQuorumLost ? addressFindings(host) : []),
 	]);
@@ -8256,7 +8175,7 @@ const planRejectedCertificatesFirst = (requested, observed, now) => {
 	return planOnlyRenewals({ ...requested, members }, observed, now, ({ isCertRejected }) => isCertRejected);
 };
 const isVoterWithData = (observed, member) => {
-	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w)(observed, member);
 	const { cluster } = observed;
 	const votes = cluster === undefined || (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.isLearner === false;
 	return hasMemberData && damaged === undefined && votes;
@@ -8272,8 +8191,8 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 	// An object is a `JoiningMember`; the other roles are strings.
 	(one) => typeof (0,membership_change/* hostRole */.$A)(requested, observed, cluster, one) === 'object');
 	const voters = (0,new_address/* withOldAddresses */.iT)(withLeaving, (0,moved_members/* findMovedMembers */.Qh)(withLeaving, observed)).members.filter((member) => isVoterWithData(observed, member));
-	const members = voters.filter((member) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
-	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
+	const members = voters.filter((member) => (0,state_hosts/* hostOf */.w)(observed, member).process !== undefined);
+	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
 	// A stopped member that stays is started first.
 	const mustStartMemberFirst = voters.some((one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name));
 	if (joining.length === 0 || mustStartMemberFirst || (0,intermediate_targets/* caChangeSteps */.k)(requested, hosts, now) !== undefined)
@@ -8288,7 +8207,7 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 	return plan && { plan, desired };
 };
 const planOnlyRenewals = (desired, observed, now, isUrgent) => {
-	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
+	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, hosts, now);
 	const noOtherWork = { rewritesUnit: false, fileFixReasons: [], toolInstallReasons: [] };
 	const changes = desired.members
@@ -8460,7 +8379,7 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 	...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
 		const { kind, clause, next: ownAdvice } = (0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member);
 		const next = ownAdvice ?? ADVICE[kind] ?? 'leave its host out of hosts';
-		if ((0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData)
+		if ((0,state_hosts/* hostOf */.w)(observed, member).hasMemberData)
 			return [];
 		const about = (0,plan_plan/* aboutMembers */.zp)(member.name);
 		if (kind === 'foreign' || kind === 'unlinked')
@@ -8482,7 +8401,7 @@ const planForceNewCluster = (requested, observed) => {
 		...requested.members
 			.filter(({ name }) => name === forceNewCluster.member)
 			.flatMap((member) => {
-			const copies = copiesOfForcedCluster((0,cluster_desired/* layoutOf */.aH)(requested, member), (0,state_hosts/* hostOf */.w4)(observed, member));
+			const copies = copiesOfForcedCluster((0,cluster_desired/* layoutOf */.aH)(requested, member), (0,state_hosts/* hostOf */.w)(observed, member));
 			return (0,checks/* dataChangeFindings */.l$)(requested, observed, member, copies);
 		}),
 		...otherMemberFindings(requested, observed, forceNewCluster, survivors),
@@ -8583,7 +8502,7 @@ const reportLostMembers = (desired, observed, evidence) => {
 		const hadData = entry.kind === 'lost' || entry.kind === 'unlinked';
 		if (member === undefined)
 			return [];
-		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w)(observed, member);
 		const [deletedDb] = hadData ? [] : (0,checks_database/* deletedDataFindings */.EZ)(desired, observed, host);
 		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
 			(deletedDb && { kind: deletedDb.kind, clause: 'runs without its database file', next: deletedDb.next });
@@ -8609,7 +8528,7 @@ const reportLostMembers = (desired, observed, evidence) => {
 			next: host.isLost
 				? adviceToHostWithoutData(remaining, desired, host)
 				: adviceToHostWithData(remaining, desired, host),
-			...(!host.isLost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w4)(observed, host.member), observed.hosts)),
+			...(!host.isLost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w)(observed, host.member), observed.hosts)),
 		})),
 	};
 };
@@ -8723,7 +8642,7 @@ const checkNewHostsCanJoin = (desired, observed, evidence) => {
 	if (unfitHosts.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
 		return undefined;
 	const described = unfitHosts.map((entry) => {
-		const host = (0,state_hosts/* hostOf */.w4)(observed, { name: entry.member });
+		const host = (0,state_hosts/* hostOf */.w)(observed, { name: entry.member });
 		const { dataIdentity, process } = host;
 		if (entry.kind === 'foreign' && (0,current_member/* ourMemberHoldsData */.fm)(host))
 			return { ...entry, next: adviceOnFormerMember((0,bootstrap_evidence/* layoutInUnit */.CR)(desired, host)) };
@@ -8766,7 +8685,7 @@ const lostDataDespiteMarker = (desired, observed, evidence) => {
 	});
 	const withData = desired.members.filter(({ name }) => !emptyNames.includes(name));
 	// Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go).
-	const wasReady = withData.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).service.activeState === 'active');
+	const wasReady = withData.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).service.activeState === 'active');
 	const isMinority = withData.length < (0,cluster_member/* quorumOf */.NI)(desired.members.length);
 	if (lostMembers.length === 0 && !(wasReady && isMinority))
 		return undefined;
@@ -9148,7 +9067,7 @@ const openPeerPortWarnings = (desired, observed) => {
 const nameToAllow = (desired, { hosts }) => {
 	const members = hosts
 		.filter(({ hasMemberData }) => hasMemberData)
-		.map((host) => desired.tls && (0,state_adopted/* isAdopted */.YP)(host) && (0,added_tls/* needsTlsFiles */.g0)(host) ? (0,added_tls/* withAddedTlsFiles */.lK)(host, desired) : host);
+		.map((host) => (desired.tls && (0,added_tls/* needsTlsFiles */.g0)(host) ? (0,added_tls/* withAddedTlsFiles */.lK)(host, desired) : host));
 	if (hosts.some(({ container }) => container !== undefined))
 		return '';
 	const allGetOurUnit = !desired.adoptedLayouts;
@@ -9191,7 +9110,7 @@ var weak_settings = __webpack_require__(34451);
 
 const ourUnitWarnings = (desired, observed, member) => {
 	const argv = ['etcd', ...(0,flags_flags/* memberFlags */.mR)(desired, member).map(({ name, value }) => `--${name}=${value}`)];
-	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w4)(observed, member)) ?? {};
+	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w)(observed, member)) ?? {};
 	const sandboxWarnings = !desired.etcd.hardening
 		? [(0,weak_settings/* sandboxWarning */.Y5)(/* hasOurUnit */ true)]
 		: (0,unit/* sandboxLines */.RR)(desired, (0,unit/* logDirectoriesOf */.jR)(desired, member)).includes('ProtectHome=yes')
@@ -9200,7 +9119,7 @@ const ourUnitWarnings = (desired, observed, member) => {
 	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).knownFlags), ...sandboxWarnings];
 };
 const weaknessesOfMember = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	// A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
 	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.migrateLayout)
 		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
@@ -9507,7 +9426,7 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 const planSetup = (desired, observed, joiner) => {
 	const { member, joinFlags, now } = joiner;
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
 	const chosen = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .chooseModelMember */ .vI)(desired, observed.hosts);
 	const model = chosen && (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .modelForHost */ .Pq)(desired, chosen, host);
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
@@ -9550,13 +9469,13 @@ const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) =>
 	});
 };
 const directoriesForNewMember = (model, layout, otherPaths) => {
-	const { serviceUser, adopted } = layout;
+	const { serviceUser } = layout;
 	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .dataDirectories */ .Qx)(layout);
 	return (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .withParents */ .M2)([...data, ...otherPaths.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
 		// `fact.isUnsafe`: the path leads through a symlink that a user other than root controls.
 		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .pathFactAt */ .de)(model?.host, path);
 		const defaults = data.includes(path)
-			? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
+			? { path, mode: '700', owner: serviceUser, group: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceGroupOf */ ._h)(layout) }
 			: { path, mode: '755', owner: 'root', group: 'root' };
 		// The parent of a WAL directory may be shared with other programs.
 		const belongsToEtcd = path === layout.dataDir ||
@@ -9663,7 +9582,7 @@ const copiedFileChanges = ({ name }, setup) => (setup?.installation?.files ?? []
 	diff: [],
 }));
 const unverifiedMemberFindings = (observed, members) => members.flatMap((member) => {
-	const { adopted, dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w4)(observed, member);
+	const { adopted, dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
 	const { cluster } = observed;
 	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	const isVerified = row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId;
@@ -10026,7 +9945,7 @@ const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, f
 
 
 const hostRole = (desired, observed, cluster, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
 	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (host.hasMemberData)
 		return roleOfHostWithData(host, cluster, member, entryAtUrl);
@@ -10141,7 +10060,7 @@ const membershipChange = (desired, observed) => {
 	};
 };
 const wrongHostFindings = (observed, cluster, member) => {
-	const { dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const { dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
 	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (entry === undefined || dataIdentity === undefined || dataIdentity.memberId === entry.id)
 		return [];
@@ -10165,7 +10084,7 @@ const removalByLeave = (observed, cluster, member) => {
 			{ ...listedState(observed, entry), member, reason: 'its line in hosts says leave', isInHosts: true },
 		];
 	}
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
 	const { hasMemberData, dataIdentity, service } = host;
 	const isOfThisCluster = dataIdentity
 		? dataIdentity.clusterId === cluster.clusterId
@@ -10255,7 +10174,7 @@ const withoutRepeats = (numbers) => numbers.filter((number, index) => number !==
 const mustRestartFirst = (current, observed, change, moving) => {
 	const currentAmong = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
 	const staying = currentAmong(change.staying);
-	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member).service.activeState !== 'active' ||
+	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
 		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksFixedByRestartOf */ .Zw)(current, observed, member) !== undefined ||
 		moving.some((entry) => entry.member.name === member.name);
 	if (currentAmong(change.joining.map(({ member }) => member)).length > 0)
@@ -10339,10 +10258,10 @@ const chooseModelMember = (desired, hosts) => {
 	const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ name }) => name === host?.member);
 	return host && member && { member, host, second };
 };
-const nextStartSettings = (host) => new Map((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host)).all.map(({ name, value = '' }) => [name, value]));
+const nextStartSettings = (host) => new Map((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartOfAdopted */ .qe)(host).all.map(({ name, value = '' }) => [name, value]));
 const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host).units).program !== '' ||
 	(0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdCommand */ .Ij)((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? []) !== undefined;
-const usesDiscovery = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host)).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
+const usesDiscovery = (host) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartOfAdopted */ .qe)(host).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
 const renamedForMember = (text, secondText, from, to) => {
 	if (text === secondText)
 		return text;
@@ -10498,7 +10417,7 @@ const prerequisitePaths = (host) => {
 	const files = [...nextStartSettings(host)]
 		.filter(([name]) => name === 'auth-token' || (name.endsWith('-file') && !copied.includes(name)))
 		.flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? []);
-	return [...new Set([...commands, ...files])].filter((path) => path !== program.path && path !== layout.adopted?.program);
+	return [...new Set([...commands, ...files])].filter((path) => path !== program.path && path !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'));
 };
 const dataDirectories = ({ dataDir, walDir }) => walDir === '' ? [dataDir] : [dataDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir)];
 const withParents = (directories) => {
@@ -10606,10 +10525,10 @@ const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => member
 var added_tls = __webpack_require__(38451);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
-var current_member = __webpack_require__(68763);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 // EXTERNAL MODULE: ./src/plan/members/new-address.ts
 var new_address = __webpack_require__(78604);
 ;// CONCATENATED MODULE: ./src/plan/members/networks.ts
@@ -10655,23 +10574,23 @@ const withRetainedSourceAddresses = (requested, observed) => {
 	};
 	return (0,cluster_desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
 };
-const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
+const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,installation/* installationOn */.ae)(host).unitText, member);
 const networkFindings = (desired, observed) => {
-	const staysAdopted = (member) => (0,observed_host/* staysInForeignLayout */.m)(desired, (0,hosts/* hostOf */.w4)(observed, member));
+	const staysAdopted = (member) => (0,observed_host/* staysInForeignLayout */.m)(desired, (0,hosts/* hostOf */.w)(observed, member));
 	const inOurLayout = desired.members.filter((member) => !staysAdopted(member));
-	const changing = inOurLayout.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
+	const changing = inOurLayout.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w)(observed, member)));
 	const findingsFor = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
 	const hostFindings = [
 		...unresolvedNameFindings(desired, observed),
-		...findingsFor(desired.members.filter(staysAdopted), (member) => adoptedAddressFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
+		...findingsFor(desired.members.filter(staysAdopted), (member) => adoptedAddressFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
 		...findingsFor(inOurLayout, (member) => localListenerFindings(desired, member)),
-		...findingsFor(desired.members, (member) => bindFindings(desired, member, (0,hosts/* hostOf */.w4)(observed, member), staysAdopted(member))),
-		...findingsFor(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
+		...findingsFor(desired.members, (member) => bindFindings(desired, member, (0,hosts/* hostOf */.w)(observed, member), staysAdopted(member))),
+		...findingsFor(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
 	];
 	if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined)
 		return hostFindings;
 	// `memberChangeFindings` checks new members, because it knows which peers remain for them to reach.
-	const moving = changing.filter((member) => (0,hosts/* hostOf */.w4)(observed, member).hasMemberData);
+	const moving = changing.filter((member) => (0,hosts/* hostOf */.w)(observed, member).hasMemberData);
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
@@ -10743,7 +10662,7 @@ const describeRejection = ({ to, from }) => `its host connects to ${to} from ${f
 const joinSourceFindings = (desired, observed, existing, joining) => {
 	const tlsJoiners = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
 	const checkExisting = (member) => {
-		const host = (0,hosts/* hostOf */.w4)(observed, member);
+		const host = (0,hosts/* hostOf */.w)(observed, member);
 		const names = (0,predicted_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
 		const route = rejectedRoute(observed, member, names, tlsJoiners);
 		// In an adopted cluster, new members get the settings of the old ones.
@@ -10837,7 +10756,7 @@ const hasOldAddress = (observed, { member, listEntry, isServing }) => {
 	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry);
 	return (isServing ||
 		address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) ||
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).addresses?.includes(address) === true);
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
 };
 const refusalOfAddressChange = (desired, observed, moved) => {
 	const findings = [
@@ -10873,7 +10792,7 @@ const leavingAtOtherUrlFindings = (desired, observed) => {
 	if (cluster === undefined || desired.prune)
 		return [];
 	const presentMembers = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((entry) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .matchesNameOrAddress */ .uW)(member, entry)) ||
-		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .listEntryOfHost */ .Qx)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member), cluster));
+		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .listEntryOfHost */ .Qx)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member), cluster));
 	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, listEntry }) => ({
 		kind: 'leaving-member-moves',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
@@ -10912,7 +10831,7 @@ const atListedAddress = ({ member, listEntry, oldAddressing }) => {
 		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
 	};
 };
-const isInPeerCertificate = (observed, member, address) => (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
+const isInPeerCertificate = (observed, member, address) => (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ isServing }) => isServing)
 	? []
 	: moved.filter(({ member, oldAddressing }) => oldAddressing && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
@@ -10937,7 +10856,7 @@ const withNewAddresses = (observed, moved) => {
 };
 const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
 const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
 	const cloneClause = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
 	const { dataDir, walDir } = desired.layout;
 	if (cloneClause === undefined)
@@ -11296,7 +11215,7 @@ const localPeerFindings = (observed, member, newMembers) => {
 };
 const stayingMemberFindings = (desired, observed, member) => {
 	const about = (0,plan/* aboutMembers */.zp)(member.name);
-	const host = (0,hosts/* hostOf */.w4)(observed, member);
+	const host = (0,hosts/* hostOf */.w)(observed, member);
 	const { activeState } = host.service;
 	const isAnswering = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
 	const memberDesired = (0,cluster_desired/* desiredFor */.ER)(desired, member);
@@ -11316,7 +11235,7 @@ const stayingMemberFindings = (desired, observed, member) => {
 	];
 };
 const trustFindings = (desired, observed, member, fix) => {
-	const { files } = (0,hosts/* hostOf */.w4)(observed, member);
+	const { files } = (0,hosts/* hostOf */.w)(observed, member);
 	const distrusted = (0,trust/* caNamesMissingFrom */.p6)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
 	return (0,plan_findings/* when */.z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
@@ -11404,15 +11323,15 @@ const planMembers = (requested, observed, change, now) => {
 		...(0,adopted/* membershipWarnings */.iG)(observed, change),
 		...joiners
 			.filter(({ setup }) => setup?.installation === undefined)
-			.flatMap(({ member }) => missingDropInWarnings(desired, oldHosts, (0,hosts/* hostOf */.w4)(observed, member))),
+			.flatMap(({ member }) => missingDropInWarnings(desired, oldHosts, (0,hosts/* hostOf */.w)(observed, member))),
 		...(0,plan_findings/* when */.z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
-			.map((member) => (0,hosts/* hostOf */.w4)(observed, member))
+			.map((member) => (0,hosts/* hostOf */.w)(observed, member))
 			.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* staysInForeignLayout */.m)(desired, host))),
 	];
 	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map((member) => ({
 		member,
-		host: (0,hosts/* hostOf */.w4)(observed, member),
+		host: (0,hosts/* hostOf */.w)(observed, member),
 		isLeader: cluster.statuses?.some((status) => status.member === member.name && status.isLeader) === true,
 	}));
 	const snapshotSource = requested.snapshot.when === 'never'
@@ -11446,7 +11365,7 @@ const planMembers = (requested, observed, change, now) => {
 			...(0,plan/* clusterSummary */.rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
-				...joining.flatMap(({ member }) => (0,space/* storageNotes */.TA)((0,hosts/* hostOf */.w4)(observed, member), (0,cluster_desired/* layoutOf */.aH)(desired, member))),
+				...joining.flatMap(({ member }) => (0,space/* storageNotes */.TA)((0,hosts/* hostOf */.w)(observed, member), (0,cluster_desired/* layoutOf */.aH)(desired, member))),
 				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,plan_findings/* when */.z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,advised_command/* shell */.vf) `systemctl disable --now ${(0,cluster_desired/* layoutOf */.aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
@@ -11465,7 +11384,7 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const observedHost = (0,hosts/* hostOf */.w4)(observed, member);
+	const observedHost = (0,hosts/* hostOf */.w)(observed, member);
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...observedHost, process: undefined } : observedHost;
 	if (setup) {
@@ -11498,7 +11417,7 @@ const versionForNewMembers = (requested, observed, { joining }, runningVersion) 
 	const isAccepted = (0,cluster_version/* minorOf */.Hs)(release.version) === minor && !isMinorGuessed && !(0,versions/* isDowngradeEnabled */.tc)(observed);
 	const patches = joining
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
-		.map(({ member }) => (0,versions/* installedVersion */.nU)((0,hosts/* hostOf */.w4)(observed, member)))
+		.map(({ member }) => (0,versions/* installedVersion */.nU)((0,hosts/* hostOf */.w)(observed, member)))
 		.filter((version) => (0,cluster_version/* minorOf */.Hs)(version) === (0,cluster_version/* minorOf */.Hs)(runningVersion));
 	// Checks as if one member still ran X.Y.0 of `to`, which keeps the cluster version at X.Y.
 	const isSafe = (to) => (0,upgrade/* checkUpgrade */.l2)({
@@ -11536,14 +11455,10 @@ var paths = __webpack_require__(5778);
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
-var foreign_start = __webpack_require__(55640);
 // EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
 // EXTERNAL MODULE: ./src/plan/certificates/trust.ts
 var certificates_trust = __webpack_require__(22618);
-// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
-var authentication = __webpack_require__(16905);
 // EXTERNAL MODULE: ./src/plan/differences/pending-edits.ts
 var pending_edits = __webpack_require__(99543);
 // EXTERNAL MODULE: ./src/plan/findings.ts
@@ -11562,6 +11477,8 @@ var adopted = __webpack_require__(56266);
 var current_member = __webpack_require__(68763);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
@@ -11583,10 +11500,11 @@ var state_versions = __webpack_require__(80572);
 
 
 
+
 const currentServiceName = ({ layout }, { hosts }) => {
 	const names = hosts
 		.filter((host) => (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData)
-		.map(({ adopted }) => (adopted?.layout ?? layout).serviceName);
+		.map((host) => (0,installation/* layoutOn */.Ob)(host, layout).serviceName);
 	return new Set(names).size === 1 ? names[0] : undefined;
 };
 const inputsThatKeepLayout = (desired, observed) => {
@@ -11616,8 +11534,7 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
 const adviseSeparateRuns = (desired, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
-	// During a layout change, `adopted` has a member's old layout, even if it is ours. It is absent afterwards.
-	const hasRequestedName = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w4)(observed, member).adopted?.layout.serviceName);
+	const hasRequestedName = (member) => (0,installation/* layoutOn */.Ob)((0,hosts/* hostOf */.w)(observed, member), desired.layout).serviceName === desired.layout.serviceName;
 	if (serving.every(hasRequestedName) || !serving.some(hasRequestedName)) {
 		const isFromOtherTool = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
 		// "The earlier ones" are the earlier addresses and ports, which the caller's message has just named.
@@ -11638,7 +11555,6 @@ const adviseSeparateRuns = (desired, observed) => {
 };
 
 ;// CONCATENATED MODULE: ./src/plan/new-layout/obstacles.ts
-
 
 
 
@@ -11704,10 +11620,7 @@ const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls
 		(0,cluster_member/* hasPeerAddress */.l0)(entry, peerUrl) &&
 		entry.clientUrls.some((url) => (0,cluster_member/* withScheme */.GV)(url, 'https') === clientUrl) &&
 		!((0,cluster_member/* hasPeerUrl */.Wc)(entry, peerUrl) && entry.clientUrls.includes(clientUrl)));
-const lacksCaFile = ({ adopted }) => {
-	const otherToolFiles = adopted.layout.adopted?.files;
-	return [otherToolFiles?.ca.path, otherToolFiles?.peerCa.path].includes('');
-};
+const lacksCaFile = ({ adopted: { layout } }) => [(0,paths/* tlsFilePaths */.kT)(layout).ca, (0,paths/* peerCaPath */.yJ)(layout)].includes('');
 const membershipObstacles = (desired, member, observed, separateRuns) => {
 	const { cluster } = observed;
 	const entry = cluster && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
@@ -11718,7 +11631,7 @@ const membershipObstacles = (desired, member, observed, separateRuns) => {
 	const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
 	const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(cluster_member/* isPlainUrl */.Aj));
 	const advice = { set: { layout: '' } };
-	const host = (0,hosts/* hostOf */.w4)(observed, member);
+	const host = (0,hosts/* hostOf */.w)(observed, member);
 	// A port with plain HTTP gets a CA from `tls`.
 	if ((0,adopted/* isAdopted */.YP)(host) && (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,added_tls/* nextStartFlags */.VP)(host)) : lacksCaFile(host))) {
 		const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both";
@@ -11769,7 +11682,7 @@ const memberObstacles = (target, observed, host, destination) => [
 		next: 'give that process another port: etcd serves its metrics on this one',
 	})),
 ];
-const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(etcdUser !== undefined && (0,authentication/* ignoresCertificateNames */.py)(host) && !(0,tls/* hasClientCertAuth */.W_)(etcd.args), {
+const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(etcdUser !== undefined && !(0,installation/* installationOn */.ae)(host).acceptsCertificateLogin && !(0,tls/* hasClientCertAuth */.W_)(etcd.args), {
 	kind: 'layout-locks-clients-out',
 	problem: 'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
 	next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
@@ -11896,7 +11809,7 @@ const flagObstacles = ({ etcd, layout }, host) => (0,present_members/* flagsToIn
 		next: `set --${name}=stderr or --${name}=stderr,/var/log/etcd/etcd.log in etcd-args`,
 	}),
 ]);
-const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0,adopted/* startConfigOf */.uk)(host)).all.flatMap(({ name, value, source }) => (0,findings/* when */.z)(name === 'listen-client-http-urls' && value !== '', {
+const listenerObstacles = (host) => (0,adopted/* nextStartOfAdopted */.qe)(host).all.flatMap(({ name, value, source }) => (0,findings/* when */.z)(name === 'listen-client-http-urls' && value !== '', {
 	kind: 'listener-not-kept',
 	problem: `${source} sets ${name}, which this action's unit does not support`,
 	next: 'point its clients at the client port and remove that setting, or keep the present layout',
@@ -12117,11 +12030,13 @@ const otherServiceFindings = (desired, member, host) => {
 /* harmony export */   u_: function() { return /* binding */ recoveryOptions; }
 /* harmony export */ });
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65656);
-/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19018);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
+/* harmony import */ var _state_database_ahead_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65656);
+/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19018);
+
 
 
 
@@ -12130,13 +12045,13 @@ const otherServiceFindings = (desired, member, host) => {
 
 const DOCS = 'docs/lost-quorum.md';
 const recoveryOptions = (desired, observed) => {
-	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .survivorsOfLostQuorum */ .OZ)(desired, observed);
+	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_5__/* .survivorsOfLostQuorum */ .OZ)(desired, observed);
 	if (survivors === undefined)
 		return [];
 	const { votersWithData, missing, unstarted } = survivors;
 	const [newest, ...others] = votersWithData;
 	const ahead = newest &&
-		(0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__/* .databaseAheadFinding */ ._)(desired, {
+		(0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_4__/* .databaseAheadFinding */ ._)(desired, {
 			survivor: newest,
 			votersWithData,
 			gone: unlistedMembers(survivors, observed),
@@ -12178,7 +12093,7 @@ const losslessOption = ({ votersWithData, missing, unstarted, quorum }) => {
 		: {
 			kind: 'option-bring-members-back',
 			about: _plan_js__WEBPACK_IMPORTED_MODULE_2__/* .ABOUT_CLUSTER */ .Dw,
-			problem: `has lost its quorum of ${quorum}; no write is lost if ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(more, 'more member')} ${more === 1 ? 'comes' : 'come'} back with ${more === 1 ? 'its' : 'their'} data`,
+			problem: `has lost its quorum of ${quorum}; no write is lost if ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(more, 'more member')} ${more === 1 ? 'comes' : 'come'} back with ${more === 1 ? 'its' : 'their'} data`,
 			next: `first option: bring back the disk or host of ${missing.join(' or ')}, and start etcd there`,
 		};
 };
@@ -12199,12 +12114,12 @@ const describeExtent = ({ last, revision }) => [
 		: `log up to term ${last.term}, index ${last.index}`,
 	...(revision === undefined ? [] : [`revision ${revision}`]),
 ].join('; ');
-const describeComparison = (entry, newest) => `, ${(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .hasNewerLog */ .yf)(newest, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`;
+const describeComparison = (entry, newest) => `, ${(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_5__/* .hasNewerLog */ .yf)(newest, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`;
 const howToRebuild = (member, survivors, observed) => {
 	const { clusterId } = survivors;
 	const survivor = observed.hosts.find((host) => host.member === member);
 	const config = survivor && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(survivor)?.configFile;
-	const why = config ? `etcd reads only ${config.path}` : survivor && (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .whyNotForceable */ .ZA)(survivor);
+	const why = config ? `etcd reads only ${config.path}` : survivor && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .whyNotForceable */ .ZA)(survivor);
 	if (why !== undefined)
 		return `rebuild it by hand, because ${why}; see docs/existing-clusters.md#rebuild-from-one-member`;
 	const gone = unlistedMembers(survivors, observed);
@@ -12233,9 +12148,9 @@ const howToRebuild = (member, survivors, observed) => {
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27191);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19018);
+/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19018);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
-/* harmony import */ var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76668);
+/* harmony import */ var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76668);
 
 
 
@@ -12249,21 +12164,21 @@ const howToRebuild = (member, survivors, observed) => {
 
 
 const stoppedMembersToMove = (desired, observed) => {
-	const survivors = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(desired, observed) : undefined;
-	if (survivors === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDataForQuorum */ .dd)(survivors))
+	const survivors = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_8__/* .findSurvivors */ .jD)(desired, observed) : undefined;
+	if (survivors === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_8__/* .hasDataForQuorum */ .dd)(survivors))
 		return [];
 	// A member that must not start at its old address must not start at a new one either.
-	if ((0,_unsafe_start_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .p)(survivors, observed).length > 0)
+	if ((0,_unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__/* .unsafeStartFindings */ .p)(survivors, observed).length > 0)
 		return [];
 	if (desired.etcd.clusterState === 'new')
 		return [];
 	const { votersWithData, quorum } = survivors;
-	const running = votersWithData.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, { name: entry.member }).process !== undefined);
+	const running = votersWithData.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, { name: entry.member }).process !== undefined);
 	if (running.length + 1 < quorum)
 		return [];
 	return desired.members.flatMap((member) => {
 		const offlineData = votersWithData.find((entry) => entry.member === member.name);
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
 		const settings = host.process === undefined && !host.adopted ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host) : undefined;
 		if (offlineData === undefined || settings === undefined || (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .isAtAddressesOf */ .z1)(settings, member))
 			return [];
@@ -12279,7 +12194,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 	if (first === undefined)
 		return undefined;
 	const { member } = first;
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member));
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member));
 	if (version === '')
 		return undefined;
 	const desired = { ...requested, release: { ...requested.release, version } };
@@ -12293,7 +12208,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 	});
 	if (findings.length > 0)
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
-	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(requested, observed);
+	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_8__/* .findSurvivors */ .jD)(requested, observed);
 	return {
 		kind: 'ready',
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerify: true }),
@@ -12416,7 +12331,7 @@ const chooseRelease = ({ release }, observed) => {
 	return choices.find((version) => version !== '') ?? '';
 };
 const planReleaseForStart = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	const why = whyNeedsOtherRelease(desired, observed, host);
 	if (why === undefined)
 		return undefined;
@@ -12591,7 +12506,7 @@ const decideStart = (desired, observed, now) => {
 			decideStartWithoutRestart(desired, observed, now))
 		: decideStartWithoutQuorum(desired, observed, survivors, now);
 };
-const hasConflictingEtcd = (desired, observed) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,other_etcds/* runningOtherEtcds */.T1)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)).some(other_etcds/* conflictsWithMember */._r));
+const hasConflictingEtcd = (desired, observed) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,other_etcds/* runningOtherEtcds */.T1)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member)).some(other_etcds/* conflictsWithMember */._r));
 const isStopped = ({ process }) => process === undefined;
 const quorumShortfall = (desired, observed, now) => {
 	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed);
@@ -12601,7 +12516,7 @@ const quorumShortfall = (desired, observed, now) => {
 	return { quorum: survivors.quorum, waiting: waiting.length };
 };
 const usableVoters = (desired, observed, { votersWithData }, now) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
-	.map((member) => ({ member, host: (0,state_hosts/* hostOf */.w4)(observed, member) }))
+	.map((member) => ({ member, host: (0,state_hosts/* hostOf */.w)(observed, member) }))
 	.filter(({ member, host }) => {
 	const offlineData = votersWithData.find((entry) => entry.member === member.name);
 	// `votersWithData` always includes the host with the newest data, even if its member was removed.
@@ -12664,7 +12579,7 @@ const decideStartWithoutRestart = (desired, observed, now) => {
 		return undefined;
 	const isBlocked = blocksRestarts(desired, observed);
 	const stopped = desired.members.filter((member) => {
-		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w)(observed, member);
 		const isVoter = (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.isLearner === false;
 		return ((isBlocked ||
 			(host.adopted && host.service.activeState === 'inactive') ||
@@ -12685,7 +12600,7 @@ const startableMembers = (desired, observed, members, now) => {
 	if (observed.cluster === undefined || mayBeCorrupt || (0,authentication/* authenticationFindings */.NJ)(observed).length > 0)
 		return [];
 	return members.filter((member) => {
-		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w)(observed, member);
 		return (isStopped(host) &&
 			!(0,links/* hasUnusableCertificate */.pf)(host, observed.hosts, now) &&
 			(0,identity/* foreignDataFindings */.jJ)(desired, member, host, observed.cluster).length === 0 &&
@@ -12886,7 +12801,7 @@ const crashFindings = ({ history, change, rollBack }, plan, observed) => {
 };
 const crashRemedy = (member, rollBack, plan, observed) => {
 	const next = (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, rollBack);
-	const whyUnsafe = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .whyStartIsUnsafe */ .fR)(observed, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name: member }));
+	const whyUnsafe = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .whyStartIsUnsafe */ .fR)(observed, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, { name: member }));
 	const first = isAnyStatusMissing(observed)
 		? 'start the members that are down'
 		: whyUnsafe && `repair ${member}, which ${whyUnsafe}`;
@@ -13116,20 +13031,21 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony export */   b: function() { return /* binding */ restartObstacleFindings; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(65304);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65304);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33015);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(5565);
+/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(5565);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
 /* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54864);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
 /* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80572);
 
 
 
@@ -13145,18 +13061,17 @@ const neighbourRemarks = (host, { services }) => {
 
 
 
-const pathsNeededToStart = (desired, { member, adopted }) => {
-	const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: member });
-	const files = layout.adopted
-		? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
-		: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout))];
-	const config = (adopted?.override.config ?? adopted?.config)?.path ?? '';
-	return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) => path.startsWith('/'));
+
+const pathsNeededToStart = (desired, host) => {
+	const layout = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOn */ .Ob)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .layoutOf */ .aH)(desired, { name: host.member }));
+	const { configPath = '' } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .installationOn */ .ae)(host);
+	const files = [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout)), configPath];
+	return [...new Set([layout.dataDir, layout.walDir, ...files])].filter((path) => path.startsWith('/'));
 };
 const restartObstacleFindings = (requested, observed, name, now) => {
 	const member = requested.members.find((one) => one.name === name);
-	const desired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(requested, member);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
+	const desired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .desiredFor */ .ER)(requested, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
 	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name);
 	const work = { desired, observed, host, tasks: new Set(['start']) };
 	return [
@@ -13175,14 +13090,14 @@ const stateDirectoryFindings = ({ host, ...planned }) => [
 		...planned,
 		host: { ...host, exposedParents: (host.exposedParents ?? []).filter(({ of }) => of === 'state') },
 	}),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(host.stateDir?.writable === false, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(host.stateDir?.writable === false, {
 		kind: 'not-writable',
 		problem: `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be written to`,
 		next: 'mount its file system read-write',
 	}),
 ];
 const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { missing }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!hasMemberData && !deletedOpenFile, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!hasMemberData && !deletedOpenFile, {
 		kind: 'data-missing',
 		problem: `its data is not in ${layout.dataDir}`,
 		next: 'correct data-dir and wal-dir, or leave them out; if a deploy has moved the data of only some members, run it again; if the data is gone, take a backup, and replace the member',
@@ -13196,22 +13111,20 @@ const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { m
 	})),
 ];
 const binaryFindings = (observed, host) => {
-	const problem = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .whyStartIsUnsafe */ .fR)(observed, host);
+	const problem = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_12__/* .whyStartIsUnsafe */ .fR)(observed, host);
 	if (problem !== undefined)
-		return [{ kind: 'program-changed', problem, next: _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_12__/* .FIX_NEXT_START */ .hz }];
+		return [{ kind: 'program-changed', problem, next: _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_13__/* .FIX_NEXT_START */ .hz }];
 	// Another tool's binary may be a script that reports no version.
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
 		kind: 'program-broken',
 		problem: 'its etcd binary does not run any more',
 		next: 'run deploy with version, which installs it again',
 	});
 };
 const unusableTlsFindings = (host, hosts, now) => {
-	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host);
-	const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
-	// Another tool's member may have no CA file for peers.
-	const checksPeers = !host.adopted || peerCa !== '';
-	if (checksPeers && host.process?.caChangedSince && distrusted.length > 0) {
+	const { peerCa } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .installationOn */ .ae)(host);
+	const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCa && peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa.pem));
+	if (host.process?.caChangedSince && distrusted.length > 0) {
 		return [
 			{
 				kind: 'ca-edited',
@@ -13220,9 +13133,9 @@ const unusableTlsFindings = (host, hosts, now) => {
 			},
 		];
 	}
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUnusableCertificate */ .pf)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .CERTIFICATE_UNUSABLE */ .Wl);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUnusableCertificate */ .pf)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .CERTIFICATE_UNUSABLE */ .Wl);
 };
-const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_13__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
+const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_14__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
 	kind: 'unit-not-enabled',
 	problem: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
 	next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`,
@@ -13236,9 +13149,9 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 	const isListedJump = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
 	// Detects a jump host listed under another name: the SSH connection then comes from the host itself.
 	// Loopback without a jump host is the agent of a cloud provider's tunnel, which reconnects by itself.
-	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__/* .isLoopbackAddress */ .Ow)(route.from);
+	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__/* .isLoopbackAddress */ .Ow)(route.from);
 	const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isListedJump || isFromItself, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isListedJump || isFromItself, {
 		kind: 'is-jump-host',
 		problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
 		next: 'reach the hosts through a machine that is not a member, or directly',
@@ -13256,23 +13169,25 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 /* harmony export */   y: function() { return /* binding */ layoutOfRestore; }
 /* harmony export */ });
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
 /* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
 /* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32459);
 /* harmony import */ var _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(27909);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
-/* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(22552);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
+/* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(22552);
 /*
  * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it.
  * Otherwise the hosts would hold two clusters.
  */
+
 
 
 
@@ -13356,17 +13271,17 @@ const cancelRestoreFindingsOn = (host, hosts) => {
 const unlistedRestoreHostFindings = (desired, observed) => {
 	const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
 	const recorded = Object.assign({}, ...records.map((one) => one.members));
-	const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
+	const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_11__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
 	const listedHosts = members.flatMap(({ host }) => host ?? []);
 	const hasOldData = ({ dataIdentity }) => records.every(({ oldClusterId }) => oldClusterId === dataIdentity?.clusterId);
-	if (new Set(listedHosts).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(members.length) && listedHosts.some(hasOldData))
+	if (new Set(listedHosts).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .quorumOf */ .NI)(members.length) && listedHosts.some(hasOldData))
 		return [];
 	return members
 		.filter(({ host }) => host === undefined)
 		.map(({ name, peerUrl }) => ({
 		kind: 'restore-host-unseen',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name),
-		problem: `takes part in the restore and may have committed it, but its host (${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .urlHostname */ .ry)(peerUrl)}) is not listed in hosts`,
+		problem: `takes part in the restore and may have committed it, but its host (${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .urlHostname */ .ry)(peerUrl)}) is not listed in hosts`,
 		next: 'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
 			'the restore, which loses all writes since the snapshot: run the restore operation again without that host, and list it in gone-members',
 	}));
@@ -13375,19 +13290,17 @@ const layoutOfRestore = (desired, observed, host) => {
 	const hostWithUnit = [host, ...observed.hosts].find(({ service }) => service.unit);
 	if (hostWithUnit === undefined)
 		return undefined;
-	if (hostWithUnit.adopted)
-		return hostWithUnit.adopted.layout;
 	const { serviceUser } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(hostWithUnit.service.unit?.text ?? '');
-	return { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, hostWithUnit), serviceUser };
+	return (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .layoutOn */ .Ob)(hostWithUnit, { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, hostWithUnit), serviceUser });
 };
 const cancelPreflightFindings = (desired, observed, name) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, { name });
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, { name });
 	const layout = layoutOfRestore(desired, observed, host) ?? desired.layout;
 	// sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
 	if (!host.userExists && !host.service.unit)
 		return [];
 	const hostTasks = new Set(['cancel-restore']);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, tasks: hostTasks }));
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, tasks: hostTasks }));
 };
 
 
@@ -13539,11 +13452,11 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 		const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
 		// A matching name is not enough, because a leaving host may have had that name. Such a host gets no
 		// restored data, and lacks the recorded address.
-		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
+		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
 		const isSameHost = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
 		return isListedThere || (member.name === name && isSameHost);
 	});
-	return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, found) };
+	return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, found) };
 });
 
 
@@ -13826,16 +13739,13 @@ const oldUnitWarnings = (host, to, unit) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   OZ: function() { return /* binding */ survivorsOfLostQuorum; },
-/* harmony export */   ZA: function() { return /* binding */ whyNotForceable; },
 /* harmony export */   dd: function() { return /* binding */ hasDataForQuorum; },
 /* harmony export */   jD: function() { return /* binding */ findSurvivors; },
 /* harmony export */   yf: function() { return /* binding */ hasNewerLog; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67208);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 
 
 
@@ -13852,9 +13762,9 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 	const reference = newestVoter ?? clusterData[0];
 	if (clusterId === undefined || reference === undefined)
 		return undefined;
-	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .stayingAndLeavingMembers */ .KB)(desired);
+	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__/* .stayingAndLeavingMembers */ .KB)(desired);
 	const indexInHosts = (row) => {
-		const index = everyone.findIndex(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerAddress */ .l0)(row, peerUrl));
+		const index = everyone.findIndex(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .hasPeerAddress */ .l0)(row, peerUrl));
 		return index < 0 ? everyone.length : index;
 	};
 	const voters = reference.members
@@ -13875,7 +13785,7 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 			.filter(({ id }) => !clusterData.some(({ of }) => of.memberId === id))
 			.map(nameOf),
 		unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
-		quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length || namesInHosts.length),
+		quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .quorumOf */ .NI)(voters.length || namesInHosts.length),
 		majorities: usable.flatMap(({ members, perhaps: uncertain = [] }) => [
 			...majorityOf(members, usable),
 			...(uncertain.length === 0 ? [] : majorityOf([...members, ...uncertain], usable)),
@@ -13892,8 +13802,8 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 const majorityOf = (members, usable) => {
 	const voters = members.filter(({ isLearner }) => !isLearner);
 	const present = usable.filter((entry) => isDataOfVoter(entry, voters));
-	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(voters.length > 0 && present.length >= quorum, {
+	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .quorumOf */ .NI)(voters.length);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(voters.length > 0 && present.length >= quorum, {
 		members: present.map(({ member }) => member),
 		quorum,
 	});
@@ -13920,18 +13830,6 @@ const compareLogs = ({ last: one }, { last: other }) => compareDecimals(one?.ter
 const compareDecimals = (one = '-1', other = '-1') => {
 	const difference = BigInt(one) - BigInt(other);
 	return difference > 0n ? 1 : difference < 0n ? -1 : 0;
-};
-const whyNotForceable = ({ adopted, service, exposedParents = [], }) => {
-	if (adopted === undefined)
-		return undefined;
-	if (adopted.config)
-		return `etcd reads only ${adopted.config.path}`;
-	if ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_0__/* .valuesInEffect */ .Tn)(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
-		return 'its unit does not report when etcd is ready';
-	if (adopted.layout.walDir !== '')
-		return 'its WAL is outside its data directory';
-	const exposed = exposedParents.find(({ of }) => of === 'data');
-	return exposed && `users other than root can write to ${exposed.path}`;
 };
 
 
@@ -14973,7 +14871,7 @@ const tlsObstacles = (member, host, now) => {
 
 
 const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : members)
-	.map((member) => (0,hosts/* hostOf */.w4)(observed, member))
+	.map((member) => (0,hosts/* hostOf */.w)(observed, member))
 	.filter(adopted/* isAdopted */.YP)
 	.filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
 const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* nextStartFlags */.VP)(host), step)));
@@ -16194,7 +16092,7 @@ const withDependentEffects = (plan, hosts) => {
 
 
 const flagsDroppedFrom = (runDesired, observed, member) => {
-	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(runDesired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
+	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(runDesired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)];
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
 	const keepsOtherUnit = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .staysInForeignLayout */ .m)(desired, host);
 	if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
@@ -16422,16 +16320,12 @@ const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.is
 /* harmony export */   _m: function() { return /* binding */ v2RestoreWarnings; },
 /* harmony export */   x_: function() { return /* binding */ v2KeysNotInSnapshot; }
 /* harmony export */ });
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(28895);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74445);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
-/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(51738);
-
-
+/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28895);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(34321);
+/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51738);
 
 
 
@@ -16442,9 +16336,9 @@ const SEE_DOCS = 'see docs/backup.md#keys-of-the-v2-api';
 const SAVE_ADVICE = 'save them with a GET of /v2/keys/?recursive=true';
 const describeV2KeysAtStake = ({ enabledOn, listed, stored, error }) => {
 	if (listed)
-		return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(listed) : undefined;
+		return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .describeV2Keys */ .MD)(listed) : undefined;
 	const why = enabledOn.length === 0 ? 'that API is off' : (error ?? 'no member that enables it answers');
-	const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(stored)}` : '';
+	const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .describeV2Keys */ .MD)(stored)}` : '';
 	return `any keys of the v2 API (they could not be listed: ${why}${earlier})`;
 };
 const describeV2KeysOutsideDatabase = ({ v2Keys }) => v2Keys && !v2Keys.areInDatabase ? describeV2KeysAtStake(v2Keys) : undefined;
@@ -16458,9 +16352,9 @@ const v2KeysNotInSnapshot = (observed) => {
 	const isEnabled = Boolean(observed.v2Keys?.enabledOn.length);
 	const next = isEnabled
 		? `${SAVE_ADVICE}, or move their clients to the v3 API`
-		: `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE_ADVICE}`;
+		: `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE_ADVICE}`;
 	const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${SEE_DOCS})`;
-	return [isEnabled ? { text } : { text, advisedFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du] }];
+	return [isEnabled ? { text } : { text, advisedFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLE_V2 */ .Du] }];
 };
 const v2RestoreFindings = (desired, observed) => {
 	const keys = describeV2KeysOutsideDatabase(observed);
@@ -16469,7 +16363,7 @@ const v2RestoreFindings = (desired, observed) => {
 	return [
 		{
 			kind: 'v2-keys-dropped',
-			about: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .ABOUT_CLUSTER */ .Dw,
+			about: _plan_js__WEBPACK_IMPORTED_MODULE_2__/* .ABOUT_CLUSTER */ .Dw,
 			problem: `would lose ${keys}, which no snapshot of etcd holds`,
 			next: `${SAVE_ADVICE} if they are needed, then set allow-v2-loss: true (${SEE_DOCS})`,
 		},
@@ -16484,16 +16378,16 @@ const v2RestoreWarnings = (observed) => {
 		];
 };
 const startsWithV2 = (host) => {
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startConfigOf */ .uk)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host);
-	return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du).value);
+	const settings = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_3__/* .installationOn */ .ae)(host).nextStart;
+	return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLE_V2 */ .Du).value);
 };
 const membersLosingV2 = (plan, target, observed) => {
 	const { v2Keys: { enabledOn = [] } = {}, cluster = { clusterId: '', members: [] } } = observed;
-	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
-	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
+	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
+	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
 	if (enabledOn.length === 0 || started.length + leaving.length === 0)
 		return [];
-	const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__/* .predictObservedAfter */ .g)({ ...observed, cluster }, { ...plan, target })
+	const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_4__/* .predictObservedAfter */ .g)({ ...observed, cluster }, { ...plan, target })
 		.hosts.filter((host) => started.includes(host.member)
 		? startsWithV2(host)
 		: enabledOn.includes(host.member) && !leaving.includes(host.member))
@@ -16512,18 +16406,18 @@ const withV2DisablingChecked = (plan, target, observed) => {
 	}
 	const finding = {
 		kind: 'v2-switched-off',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...members),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...members),
 		problem: `would no longer serve ${keys}`,
-		next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${SEE_DOCS})`,
-		advisedFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du],
+		next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${SEE_DOCS})`,
+		advisedFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ENABLE_V2 */ .Du],
 	};
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
 };
 const withV2KeyChecks = (step, observed) => {
 	if (step.plan.kind === 'blocked' || observed.v2Keys === undefined)
 		return step;
 	const { stages, warnings = [] } = step.plan;
-	const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((lack) => ({ ...lack, text: `snapshot of ${member}: ${lack.text}` })));
+	const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((lack) => ({ ...lack, text: `snapshot of ${member}: ${lack.text}` })));
 	const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] };
 	return { ...step, plan: withV2DisablingChecked(plan, step.target, observed) };
 };
@@ -16824,4 +16718,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63a04696ee78a5f030e7cf6280251d141242f1abeb2757fe3eeb4bca0ab21fd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,6 +1,7 @@
 // Applies the stages of a plan. A stage is one kind of work on a list of members. `EXECUTORS` maps each to
 // its function, and `applyStages` calls them in order. A rolling upgrade is mainly `staging` and `roll`.
 
+import { layoutOn } from '../plan/state/installation.js'
 import { finishTurns } from './stages/finish-turns.js'
 import { discardUnrecordedData } from '../host/restore.js'
 import { clearStaged } from '../host/staged-files.js'
@@ -183,7 +184,7 @@ export const removeAbandonedFiles = async ({
     cleanupSites.flatMap((site) => {
       const host = observed.hosts.find(({ member }) => member === site.member)
       // A step that moves a member has the new layout, but the leftovers may be in the old one.
-      const layouts = [site.layout, ...(host?.destination && host.adopted ? [host.adopted.layout] : [])]
+      const layouts = [site.layout, ...(host?.destination ? [layoutOn(host, site.layout)] : [])]
       const removeFiles = async (): Promise<void> => {
         await clearStaged(site).catch(() => {})
         for (const layout of layouts) await removeTemporaryFiles({ ...site, layout }, desired.snapshot.dir)

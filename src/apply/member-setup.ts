@@ -1,6 +1,6 @@
 // Prepares the host of a member that joins a cluster that another tool installed. Every step is idempotent.
 import { firstStartPaths } from '../cluster/facts/paths.js'
-import { parentOf } from '../cluster/paths.js'
+import { parentOf, serviceGroupOf } from '../cluster/paths.js'
 import { type FirstStartFiles, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
 import { Failure, RETRY } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
@@ -60,7 +60,7 @@ const writeFirstStartFiles = (
       path: paths.settings,
       mode: '640',
       owner: 'root',
-      group: layout.adopted?.serviceGroup ?? '',
+      group: serviceGroupOf(layout),
       content: settings,
     },
     { path: paths.dropIn, mode: '644', owner: 'root', group: 'root', content: dropIn },

@@ -10,8 +10,8 @@ import { copyRelease, listKeptReleases, type ReleaseLocation } from '../host/rel
 import type { Site } from '../host/site.js'
 import { membersRestartedFor } from '../plan/release/staged-settings.js'
 import type { Stage } from '../plan/stage.js'
-import { otherToolsBinary } from '../plan/state/adopted.js'
 import { hostOf } from '../plan/state/hosts.js'
+import { installationOn } from '../plan/state/installation.js'
 import { currentVersionOf } from '../plan/state/versions.js'
 
 export interface ReleaseRequest {
@@ -35,7 +35,8 @@ export const findReleaseOnHost = async (
   const host = hostOf(request.observed, { name: site.member })
   const wanted = { binDir: site.layout.binDir, version }
   const kept = chooseKeptRelease(await listKeptReleases(site, wanted), request.desired, version, host.machine)
-  const etcd = otherToolsBinary(host, version)
+  const { foreignBinary } = installationOn(host)
+  const etcd = foreignBinary?.version === version ? foreignBinary.path : undefined
   if (kept || etcd === undefined) return kept
   const sha256 = await copyRelease(site, { ...wanted, etcd }, 'check')
   return sha256 === undefined ? undefined : { ...wanted, sha256, etcd }

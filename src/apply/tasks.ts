@@ -18,6 +18,7 @@ import {
 } from '../plan/release/staged-settings.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf, isMemberDown } from '../plan/state/hosts.js'
+import { installationOn } from '../plan/state/installation.js'
 import { findListedMember } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
 import { currentVersionOf, versionAtJoin } from '../plan/state/versions.js'
@@ -30,8 +31,10 @@ type TaskMember = RolloutTask['members'][number]
 /** Checks whether a member has an unconfirmed change, and its latest TLS step was for the peer port. */
 const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
   hosts.some(
-    ({ member, unconfirmed, adopted }) =>
-      member === name && unconfirmed && readDropIn(adopted?.override.unitText ?? '').tls?.step === 'peers',
+    (host) =>
+      host.member === name &&
+      host.unconfirmed &&
+      readDropIn(installationOn(host).dropInText ?? '').tls?.step === 'peers',
   )
 
 /** Checks whether the input `stop-after` leaves the member's change to a later run. */

@@ -6,6 +6,7 @@ import type { TurnMarker, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { RolloutTask, TurnMarkers } from '../engine/driver.js'
 import type { Site } from '../host/site.js'
 import { putTurnMarker, turnMarkerPath } from '../host/turn-marker.js'
+import { layoutOn } from '../plan/state/installation.js'
 import { type RecordedTurn, recordedTurns, type HostsAndCluster } from '../plan/state/unfinished-turns.js'
 
 export interface TurnHosts {
@@ -29,8 +30,8 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
   const writeOrDelete = (turn: RecordedTurn, marker: TurnMarker | undefined): Promise<void> => {
     const site = sites.find(({ member }) => member === turn.host)!
     // If the turn renames the service, the next run may find the member under either name.
-    const oldService = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName
-    const services = new Set([site.layout.serviceName, oldService ?? site.layout.serviceName])
+    const host = observed.hosts.find(({ member }) => member === turn.host)
+    const services = new Set([site.layout, layoutOn(host, site.layout)].map(({ serviceName }) => serviceName))
     return putTurnMarker(
       site,
       [...services].map((service) => turnMarkerPath(service, turn)),

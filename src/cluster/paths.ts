@@ -106,6 +106,13 @@ export const tlsFilePaths = ({
   }
 }
 
+/** Returns the path of the CA file with which a member verifies its peers; empty if it has none. */
+export const peerCaPath = (layout: Pick<Layout, 'caDir' | 'adopted'>): string =>
+  layout.adopted?.files.peerCa.path ?? tlsFilePaths(layout).ca
+
+export const serviceGroupOf = ({ serviceUser, adopted }: Layout): string =>
+  adopted?.serviceGroup ?? serviceUser
+
 /** Returns the directory name of an unpacked release. `sha256` is its archive's digest, in lower-case hex. */
 export const releaseName = (version: string, sha256: string): string => `v${version}-${sha256.slice(0, 12)}`
 

@@ -18,7 +18,8 @@ import { isOurUnit } from '../etcd/unit/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
 import { DAY_MS } from '../pki/issue.js'
-import { managerOf, unitTextOf } from '../plan/state/current-member.js'
+import { managerOf } from '../plan/state/current-member.js'
+import { installationOn } from '../plan/state/installation.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import type { InputTexts } from './types.js'
 
@@ -92,7 +93,7 @@ const hostLine = (
   login: Omit<Member['ssh'], 'host'>,
 ): string => {
   const settings = (host && serviceSettings(host)) ?? resolveSettings({ argv: [] })
-  const addressing = addressingOf(member, host ? unitTextOf(host) : '', settings)
+  const addressing = addressingOf(member, host ? installationOn(host).unitText : '', settings)
   const { address } = addressing
   const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0]
   const name = member.name === defaultMemberName(member.address) ? (foundName ?? member.name) : member.name
@@ -135,7 +136,7 @@ const inputsForMember = (
       ? ''
       : systemdSettings.join('\n'),
   }
-  const unit = unitTextOf(host)
+  const unit = installationOn(host).unitText
   if (managerOf(host) !== 'etcd-deploy') return { inputs: common, inexpressibleFacts: [] }
   const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings)
   return {

@@ -26,6 +26,7 @@ import { joinsDuringRollout } from '../../plan/release/staged-settings.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
 import { ourMemberHoldsData } from '../../plan/state/current-member.js'
 import { hostOf } from '../../plan/state/hosts.js'
+import { layoutOn } from '../../plan/state/installation.js'
 import { findListedMember } from '../../plan/state/member-list.js'
 import { memberOfListEntry, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
 import {
@@ -145,8 +146,9 @@ const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: 
   const { desired, observed, startedAt, say } = context
   const facts = hostOf(observed, host.member)
   // A leaving member stays in its old layout when the others move to a new one.
-  const layout =
-    !facts.adopted && ourMemberHoldsData(facts) ? layoutInUnit(withLayouts(desired), facts) : host.site.layout
+  const layout = ourMemberHoldsData(facts)
+    ? layoutOn(facts, layoutInUnit(withLayouts(desired), facts))
+    : host.site.layout
   const paths = await retireRemovedMember({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)

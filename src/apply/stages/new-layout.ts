@@ -2,8 +2,7 @@ import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { stageUnitMigration } from '../../host/unit-migration.js'
 import { tryFlags } from '../../host/release.js'
 import type { StageItems } from '../../plan/stage.js'
-import { isAdopted } from '../../plan/state/adopted.js'
-import { hostOf } from '../../plan/state/hosts.js'
+import { adoptedHostOf } from '../../plan/state/adopted.js'
 import { obsoleteFiles } from '../../plan/state/old-unit.js'
 import { type ApplyContext, type HostContext, onAllHosts } from '../context.js'
 import { etcdBinary, flagsToTry } from '../release.js'
@@ -38,8 +37,7 @@ export const stageNewLayout = async (
   { member, site, unit }: HostContext,
 ): Promise<void> => {
   const [{ layout }, { release }] = [site, desired]
-  const host = hostOf(observed, member)
-  if (!isAdopted(host)) throw new Error(`${member.name} has no layout to leave`)
+  const host = adoptedHostOf(observed, member)
   await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags: flagsToTry(unit()) })
   await stageUnitMigration(site, {
     from: host.adopted.layout,

@@ -17,6 +17,7 @@ import { reviewReissuedCas } from '../certificates/outdated-ca.js'
 import { coversAddress, requiredPeerUsages } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import { migrationAdviceSuffix } from '../state/adopted.js'
+import { peerCaOn } from '../state/installation.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundKeyPair {
@@ -55,11 +56,11 @@ export const withPredictedRenewal = (files: HostObserved['files']): HostObserved
 }
 
 /** Omits a pair that is missing or unreadable, or that an earlier step of the run will have issued. */
-const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundKeyPair[] =>
+const keyPairsOf = (host: HostObserved): readonly FoundKeyPair[] =>
   (['server', 'peer'] as const).flatMap((role) => {
-    const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]]
+    const [certificate, key] = [host.files[`${role}Certificate`], host.files[`${role}Key`]]
     const leaf = readCertificate(certificate?.text ?? '')
-    const caPem = (role === 'peer' ? adopted?.peerCaPem : files.ca?.text) ?? ''
+    const caPem = (role === 'peer' ? peerCaOn(host) : host.files.ca?.text) ?? ''
     const isPredicted = certificate !== undefined && 'names' in certificate
     return certificate && key && leaf && !isPredicted ? [{ role, certificate, key, leaf, caPem }] : []
   })
@@ -143,7 +144,7 @@ const unrelatedCaFindings = (
   { certificates: { caPem } }: Desired,
   host: HostObserved,
 ): readonly HostFinding[] => {
-  const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n')
+  const trusted = [host.files.ca?.text, peerCaOn(host)].join('\n')
   const present = certificatesIn(
     [trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'),
   )

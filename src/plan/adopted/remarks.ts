@@ -5,10 +5,10 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, isInputSet } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { parentOf, overridePaths, unitName } from '../../cluster/paths.js'
+import { parentOf, overridePaths, unitName, toolPath } from '../../cluster/paths.js'
 import { isDowngrade } from '../../cluster/version.js'
 import type { DropInPlan } from '../../etcd/drop-in/drop-in.js'
-import { foreignSettings, parseStartLine } from '../../etcd/unit/foreign-start.js'
+import { parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
@@ -18,6 +18,7 @@ import {
   type AdoptedMember,
   migrationAdviceSuffix,
   startConfigOf,
+  nextStartOfAdopted,
 } from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
 
@@ -79,7 +80,7 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
   const { layout } = host.adopted
   const theirBinDir = parentOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.explicitLayout ?? {}
-  const settings = foreignSettings(startConfigOf(host))
+  const settings = nextStartOfAdopted(host)
   const [sandboxAdvice, emptyStartAdvice, moveAdvice] = canMigrateLayout(host)
     ? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
     : [
@@ -137,9 +138,8 @@ const managingToolNote = (host: AdoptedMember): string => {
  */
 export const dropInRemarks = (host: AdoptedMember, version: string, baseline: DropInPlan | undefined) => {
   const { program: theirBinary, layout } = host.adopted
-  const startedPath = layout.adopted?.program
   const { dropIn } = overridePaths(layout)
-  const isUnused = startedPath !== theirBinary.path && theirBinary.version !== ''
+  const isUnused = toolPath(layout, 'etcd') !== theirBinary.path && theirBinary.version !== ''
   const isNewer = isUnused && version !== '' && isDowngrade([theirBinary.version], version)
   const unusedNote = `${theirBinary.path} is ${theirBinary.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
   const { changes = [], findings = [], unappliedInputs = [] } = baseline ?? {}

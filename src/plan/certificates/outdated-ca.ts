@@ -2,7 +2,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { listensOnlyPlain } from '../../etcd/settings/tls.js'
 import { type CertificateFacts, certificatesIn, latestReissue } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
 import { chainExpiry } from '../../pki/expiry.js'
@@ -11,9 +10,8 @@ import { formatTimestamp } from '../../time/format.js'
 import { blockedIfAny } from '../blocked.js'
 import { type HostFinding, when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
-import { peerCaOn } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 
 /** The CA that expires first in the chain of one port, and the file that contains it. */
 interface CaInUse {
@@ -24,18 +22,14 @@ interface CaInUse {
 }
 
 const casInUse = (host: HostObserved): readonly CaInUse[] => {
-  const { files, adopted: otherToolsSetup } = host // Its `layout.adopted` has the TLS files of that tool.
+  const { files } = host
+  const { peerCa, plainPorts } = installationOn(host)
   const ports = [
     ['client', files.serverCertificate, files.ca?.text ?? '', files.ca?.path],
-    [
-      'peer',
-      files.peerCertificate,
-      peerCaOn(host),
-      (otherToolsSetup?.layout.adopted?.files.peerCa ?? files.ca)?.path,
-    ],
+    ['peer', files.peerCertificate, peerCa?.pem ?? '', peerCa?.path],
   ] as const
   const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
-    if (!certificate || (isAdopted(host) && listensOnlyPlain(nextStartFlags(host), port))) return []
+    if (!certificate || plainPorts.includes(port)) return []
     const ca = chainExpiry(certificate.text, caPem)?.ca
     if (ca === undefined) return []
     if (bundleContains(caPem, ca.pem)) return { ca, path: caPath, isInCaFile: true }

@@ -1,6 +1,5 @@
 /** Findings and warnings for members whose authentication rejects this action. */
 import type { Desired } from '../../cluster/desired.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   authenticationAdvice,
@@ -8,12 +7,11 @@ import {
   CANNOT_BE_CHECKED,
   isLockedOut,
 } from '../../cluster/status/answers.js'
-import { isOnValue } from '../../etcd/flags/catalogue.js'
-import { serviceSettings } from '../../etcd/settings/settings.js'
 import { hasClientCertAuth } from '../../etcd/settings/tls.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { installationOn } from '../state/installation.js'
 
 /**
  * Reports members whose authentication rejects the action. Hashes, snapshots and leadership transfers need
@@ -69,16 +67,9 @@ export const refusalOfLockedOut = (observed: Observed, renews: boolean): Plan | 
       })
 }
 
-/** Checks whether a member is known to run without `--client-cert-auth`, so that no certificate is a user. */
-export const ignoresCertificateNames = (host: HostObserved): boolean => {
-  const settings = serviceSettings(host)
-  if (settings === undefined || settings.configFile?.isRead === false) return false
-  return !isOnValue(settings.value('client-cert-auth') || 'false')
-}
-
 /** Warns of the effects on clients if `etcd-args` adds `--client-cert-auth` to adopted members. */
 export const certificateNameWarnings = ({ etcd }: Desired, { hosts }: Observed): readonly string[] =>
-  hasClientCertAuth(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
+  hasClientCertAuth(etcd.args) && hosts.some((host) => !installationOn(host).acceptsCertificateLogin)
     ? [
         'with --client-cert-auth and authentication, the JSON gateway, which Patroni and APISIX use, rejects every client whose certificate has a name (CN); first give those a certificate from client-certificates with login=password',
         "with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must not be an etcd user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",

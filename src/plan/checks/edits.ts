@@ -21,14 +21,14 @@ import {
   type Settings,
   unitSettings,
 } from '../../etcd/settings/settings.js'
-import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { rejectedSettings } from '../../etcd/validation/validate.js'
 import { type Edit, editedVariables, pendingEditsOfAdopted } from '../differences/pending-edits.js'
 import { changesBetween, relevantFlags } from '../differences/unit.js'
 import type { HostFinding } from '../findings.js'
-import { isAdopted, startConfigOf } from '../state/adopted.js'
+import { isAdopted, nextStartOfAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import { nextStartOf } from './environment.js'
 
 /** Returns the manual edits that a member's next start applies. An unconfirmed change of ours is not one. */
@@ -108,7 +108,7 @@ const whyEditIsRefused = (
  * with the running member. The plan checks its quota in any case.
  */
 const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: BootFacts) => {
-  const settings = isAdopted(host) ? foreignSettings(startConfigOf(host)) : undefined
+  const settings = installationOn(host).nextStart
   if (settings?.configFile?.isRead !== true) return 'that file cannot be read'
   if (!holdsData)
     return `its process does not have the database and the log open that are named there, so ${OTHER_DATA}`
@@ -118,7 +118,7 @@ const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: B
 }
 
 const editedSettings = (desired: Desired, host: HostObserved): Settings | undefined => {
-  if (isAdopted(host)) return foreignSettings(startConfigOf(host))
+  if (isAdopted(host)) return nextStartOfAdopted(host)
   const start = nextStartOf(desired, host)
   return start?.commandOverride
     ? resolveSettings({ ...start, argv: start.commandOverride.argv })

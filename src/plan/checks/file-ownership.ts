@@ -13,8 +13,9 @@ import { isOurUnit, unitRequiresWal } from '../../etcd/unit/unit.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { isTrustedBy, sameCaBundle } from '../../pki/trust.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
-import { currentMemberOn, unitTextOf } from '../state/current-member.js'
+import { currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import { coversAddress } from './links.js'
 
 /** The parts of an installation that may be replaced. */
@@ -63,7 +64,8 @@ export const ownershipOn = (desired: Desired, observed: Observed, member: Member
   const ownsCaDir = isOurCaDir || (isMember && inUse.caDir === layout.caDir)
   // A retired member may have run the binaries of the tool that first installed it.
   const ranForeignEtcd =
-    unitRequiresWal(unitTextOf(host), layout) && foreignEntryAt(host, toolPath(layout, 'etcd')) !== undefined
+    unitRequiresWal(installationOn(host).unitText, layout) &&
+    foreignEntryAt(host, toolPath(layout, 'etcd')) !== undefined
   const leftovers = ownsCaDir ? undefined : leftoverTlsFiles(layout, certificates.caPem, host)
   // Our certificate next to it does not make a CA file ours, because a member may have shared that file.
   const sharesCaFile =
@@ -71,7 +73,7 @@ export const ownershipOn = (desired: Desired, observed: Observed, member: Member
     !isOurCaDir &&
     (!ownsCaDir || host.bootstrapMarker !== undefined)
   return {
-    unit: isMember || isOurUnit(unitTextOf(host)),
+    unit: isMember || isOurUnit(installationOn(host).unitText),
     binaries: isOurBinDir || ((isMember || ranForeignEtcd) && inUse.binDir === layout.binDir),
     ca: !sharesCaFile && (leftovers?.ca ?? true),
     pair: leftovers?.pair ?? true,
@@ -86,7 +88,7 @@ const isMemberHost = (observed: Observed, member: Member): boolean => {
   if (current.holdsData || host.hasMemberData) return true
   return current.managedBy === 'etcd-deploy'
     ? host.service.unitFileState === 'enabled'
-    : observed.cluster !== undefined && hasAddressesOf(unitTextOf(host), member)
+    : observed.cluster !== undefined && hasAddressesOf(installationOn(host).unitText, member)
 }
 
 /** A unit that was damaged by hand counts as having the directories of `layout`, to which it is repaired. */
@@ -96,14 +98,18 @@ const directoriesInUse = (layout: Layout, host: HostObserved): Pick<Layout, 'bin
       binDir: parentOf(host.adopted.program.path),
       caDir: parentOf(host.files.serverCertificate?.path ?? ''),
     }
-  const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths } = inputsFromUnit(unitTextOf(host))
+  const {
+    binDir = layout.binDir,
+    caDir = layout.caDir,
+    hasOurTlsPaths,
+  } = inputsFromUnit(installationOn(host).unitText)
   return { binDir, caDir: hasOurTlsPaths ? caDir : layout.caDir }
 }
 
 /** Returns the texts of our units on a host: active, retired, destroyed, or under another service name. */
 const ourUnitsOn = (host: HostObserved): readonly string[] =>
   [
-    unitTextOf(host),
+    installationOn(host).unitText,
     ...[host.destroyed, ...(host.destroyedOthers ?? []), ...(host.otherStoppedEtcds ?? [])].map(
       (service) => service?.unitText ?? '',
     ),

@@ -19,7 +19,8 @@ import { type HostFinding, type ManualFinding, when } from '../findings.js'
 import { aboutMembers, DEPLOY_FIRST_ADVICE, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
-import { hostOf, peerCaOn } from '../state/hosts.js'
+import { hostOf } from '../state/hosts.js'
+import { installationOn, peerCaOn } from '../state/installation.js'
 
 /**
  * Checks whether a member's certificate files already cut it off from the cluster. Replacing them is then
@@ -39,14 +40,12 @@ export const hasUnusableCertificate = (
   const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) =>
     readCertificate(file?.text ?? ''),
   )
-  const isUnused = (port: 'client' | 'peer'): boolean =>
-    isAdopted(host) && listensOnlyPlain(nextStartFlags(host), port)
+  const { plainPorts, usesPeerPair } = installationOn(host)
+  const isUnused = (port: 'client' | 'peer'): boolean => plainPorts.includes(port)
   // An expired server certificate also takes the member out of service.
   const inUse = [...when(!isUnused('peer'), peerCert), ...when(!isUnused('client'), serverCert)]
   if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
-  // Adopted members (set up by another tool) that use plain HTTP or auto-TLS for peers need no key pair.
-  const configuredFiles = host.adopted?.layout.adopted?.files
-  if (configuredFiles?.peerCertificate.path === '') return false
+  if (!usesPeerPair) return false
   // etcd does not start if a configured key pair is missing, even if no port uses it.
   if (peerCert === undefined || key === undefined) return true
   if (isUnused('peer')) return false
@@ -60,7 +59,7 @@ export const hasUnusableCertificate = (
   // The CAs that a process trusts are unknown if its CA file is missing or has changed since its start.
   // Assume that it trusts the certificate, so that only problems unrelated to the CA count.
   const caPems = hosts.map((other) =>
-    other.files.ca === undefined || other.adopted?.peerCaPem === '' || other.process?.caChangedSince
+    other.files.ca === undefined || !installationOn(other).peerCa || other.process?.caChangedSince
       ? peerCert.pem
       : peerCaOn(other),
   )

@@ -13,11 +13,11 @@ import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/choose-cluster.js'
 import { inputsImplyLayoutMigration } from '../locate/search.js'
 import { type Finding, aboutMembers, MIGRATE_LAYOUT_FIRST_ADVICE, type Plan } from '../plan.js'
-import { canMigrateLayout, canAllMigrateLayout, isAdopted } from '../state/adopted.js'
+import { canMigrateLayout, canAllMigrateLayout, isAdopted, whyNotForceable } from '../state/adopted.js'
 import { type CurrentMember, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { layoutOn } from '../state/installation.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
-import { whyNotForceable } from '../state/survivors.js'
 
 const MIGRATE_FIRST_TEXT =
   'deploy with the old address and ports and with layout set to own, then change them'
@@ -81,7 +81,7 @@ const otherUrlFindings = (desired: Desired, observed: Observed, member: Member):
   return when(mismatch !== undefined, {
     kind: 'adopted-at-other-urls',
     about: aboutMembers(member.name),
-    problem: `another tool has set up its ${unitName(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
+    problem: `another tool has set up its ${unitName(layoutOn(host, desired.layout))} ${mismatch}`,
     next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
     ...(canMigrate && { advice: MIGRATE_LAYOUT_FIRST_ADVICE }),
   })

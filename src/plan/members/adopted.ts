@@ -8,7 +8,7 @@ import { type Desired, type EtcdFlag, lastFlag, type Layout } from '../../cluste
 import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { bareHost, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { parentOf } from '../../cluster/paths.js'
+import { parentOf, serviceGroupOf } from '../../cluster/paths.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
@@ -125,13 +125,13 @@ const directoriesForNewMember = (
   layout: Layout,
   otherPaths: readonly string[],
 ): MemberSetup['dirs'] => {
-  const { serviceUser, adopted } = layout
+  const { serviceUser } = layout
   const data = dataDirectories(layout)
   return withParents([...data, ...otherPaths.filter((path) => pathFactAt(model?.host, path))]).map((path) => {
     // `fact.isUnsafe`: the path leads through a symlink that a user other than root controls.
     const fact = pathFactAt(model?.host, path)
     const defaults = data.includes(path)
-      ? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
+      ? { path, mode: '700', owner: serviceUser, group: serviceGroupOf(layout) }
       : { path, mode: '755', owner: 'root', group: 'root' }
     // The parent of a WAL directory may be shared with other programs.
     const belongsToEtcd =

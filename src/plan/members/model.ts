@@ -21,11 +21,11 @@ import {
 import { firstStartPaths, type PathQuery } from '../../cluster/facts/paths.js'
 import { bareHost, isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { parentOf, withoutTrailingSlashes } from '../../cluster/paths.js'
+import { parentOf, withoutTrailingSlashes, toolPath } from '../../cluster/paths.js'
 import { isEveryAddress, socketsOf } from '../../etcd/settings/in-force.js'
 import { commonNameIn } from '../../etcd/settings/peer-names.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
-import { foreignSettings, parseStartLine } from '../../etcd/unit/foreign-start.js'
+import { parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { etcdCommand } from '../../etcd/unit/found-start.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { valuesInEffect } from '../../etcd/unit/rewrite-start.js'
@@ -33,7 +33,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike } from '../../pki/reissue.js'
 import { when } from '../findings.js'
-import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
+import { type AdoptedMember, isAdopted, startConfigOf, nextStartOfAdopted } from '../state/adopted.js'
 
 export interface Model {
   readonly member: Member
@@ -60,7 +60,7 @@ export const chooseModelMember = (desired: Desired, hosts: readonly HostObserved
 
 /** The map is keyed by setting name. A setting whose value is unknown is empty. */
 export const nextStartSettings = (host: AdoptedMember): ReadonlyMap<string, string> =>
-  new Map(foreignSettings(startConfigOf(host)).all.map(({ name, value = '' }) => [name, value]))
+  new Map(nextStartOfAdopted(host).all.map(({ name, value = '' }) => [name, value]))
 
 /** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
 export const startsEtcd = (host: AdoptedMember): boolean =>
@@ -69,7 +69,7 @@ export const startsEtcd = (host: AdoptedMember): boolean =>
 
 /** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
 export const usesDiscovery = (host: AdoptedMember): boolean =>
-  foreignSettings(startConfigOf(host)).all.some(
+  nextStartOfAdopted(host).all.some(
     ({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name),
   )
 
@@ -318,7 +318,7 @@ export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
     .filter(([name]) => name === 'auth-token' || (name.endsWith('-file') && !copied.includes(name)))
     .flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? [])
   return [...new Set([...commands, ...files])].filter(
-    (path) => path !== program.path && path !== layout.adopted?.program,
+    (path) => path !== program.path && path !== toolPath(layout, 'etcd'),
   )
 }
 

@@ -35,8 +35,8 @@ import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
 import { canMigrateLayout, isAdopted } from '../state/adopted.js'
-import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import { isInPeerCertificate } from './new-address.js'
 
 const routesFrom = ({ networks }: Observed, { name }: Member) =>
@@ -65,7 +65,7 @@ export const withRetainedSourceAddresses = (requested: Desired, observed: Observ
 }
 
 const getsNewAddresses = (member: Member, host: HostObserved): boolean =>
-  !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
+  !host.hasMemberData || !hasAddressesOf(installationOn(host).unitText, member)
 
 /**
  * Reports problems with the members' addresses: a host lacks an address, members could not connect, or an

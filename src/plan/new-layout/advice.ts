@@ -10,13 +10,14 @@ import { compareMinors, highestVersion, lowestVersion } from '../../cluster/vers
 import { KEEP_URLS_FIRST_ADVICE, type RunRemedy } from '../plan.js'
 import { currentMemberOn, managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { layoutOn } from '../state/installation.js'
 import { currentVersionsOf } from '../state/versions.js'
 
 /** Returns the name of the service that the members run in; undefined if only some were renamed. */
 const currentServiceName = ({ layout }: Desired, { hosts }: Observed): string | undefined => {
   const names = hosts
     .filter((host) => currentMemberOn(host)?.holdsData)
-    .map(({ adopted }) => (adopted?.layout ?? layout).serviceName)
+    .map((host) => layoutOn(host, layout).serviceName)
   return new Set(names).size === 1 ? names[0] : undefined
 }
 
@@ -70,9 +71,8 @@ export const adviseSeparateRuns = (
   const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
     statuses.some(({ member }) => member === name),
   )
-  // During a layout change, `adopted` has a member's old layout, even if it is ours. It is absent afterwards.
   const hasRequestedName = (member: Member): boolean =>
-    [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
+    layoutOn(hostOf(observed, member), desired.layout).serviceName === desired.layout.serviceName
   if (serving.every(hasRequestedName) || !serving.some(hasRequestedName)) {
     const isFromOtherTool = observed.hosts.some((host) => managerOf(host) === 'other-tool')
     // "The earlier ones" are the earlier addresses and ports, which the caller's message has just named.

@@ -9,22 +9,21 @@ import type { Desired } from '../../cluster/desired.js'
 import { hasPeerAddress, withScheme, hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { tlsFilePaths, walDirFlag } from '../../cluster/paths.js'
+import { tlsFilePaths, walDirFlag, peerCaPath } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
 import { hasClientCertAuth, servesWithAutoTls } from '../../etcd/settings/tls.js'
-import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { hasOtherIssuer } from '../certificates/trust.js'
-import { ignoresCertificateNames } from '../checks/authentication.js'
 import { pendingEditFindings } from '../differences/pending-edits.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type RunRemedy } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
-import { canMigrateLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
+import { canMigrateLayout, type AdoptedMember, isAdopted, nextStartOfAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import { findListedMember } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, mayHoldSecret } from '../state/present-members.js'
@@ -86,10 +85,8 @@ const lacksOnlyTls = (
       !(hasPeerUrl(entry, peerUrl) && entry.clientUrls.includes(clientUrl)),
   )
 
-const lacksCaFile = ({ adopted }: AdoptedMember): boolean => {
-  const otherToolFiles = adopted.layout.adopted?.files
-  return [otherToolFiles?.ca.path, otherToolFiles?.peerCa.path].includes('')
-}
+const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
+  [tlsFilePaths(layout).ca, peerCaPath(layout)].includes('')
 
 const membershipObstacles = (
   desired: Desired,
@@ -187,13 +184,16 @@ export const memberObstacles = (
  * would then reject every client whose certificate has a CN. Setting that flag in `etcd-args` accepts this.
  */
 const gatewayObstacles = ({ etcdUser, etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
-  when(etcdUser !== undefined && ignoresCertificateNames(host) && !hasClientCertAuth(etcd.args), {
-    kind: 'layout-locks-clients-out',
-    problem:
-      'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
-    next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
-    advice: { set: { layout: '' } },
-  })
+  when(
+    etcdUser !== undefined && !installationOn(host).acceptsCertificateLogin && !hasClientCertAuth(etcd.args),
+    {
+      kind: 'layout-locks-clients-out',
+      problem:
+        'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
+      next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
+      advice: { set: { layout: '' } },
+    },
+  )
 
 /** Dependent units would stop with the old service, and could not start again without it. */
 const dependentObstacles = (
@@ -357,7 +357,7 @@ const flagObstacles = ({ etcd, layout }: Desired, host: AdoptedMember): readonly
     ])
 
 const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
-  foreignSettings(startConfigOf(host)).all.flatMap(({ name, value, source }) =>
+  nextStartOfAdopted(host).all.flatMap(({ name, value, source }) =>
     when(name === 'listen-client-http-urls' && value !== '', {
       kind: 'listener-not-kept',
       problem: `${source} sets ${name}, which this action's unit does not support`,

@@ -8,6 +8,7 @@ import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { canMigrateLayout } from '../state/adopted.js'
+import { layoutOn } from '../state/installation.js'
 import { findSurvivors } from '../state/survivors.js'
 import { stoppedMembersToMove } from './start-at-new-address.js'
 
@@ -19,7 +20,7 @@ export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan
   const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const isQuorumLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
   const findings = hosts.flatMap((host): readonly Finding[] => [
-    ...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
+    ...unwritableDataFindings(layoutOn(host, desired.layout), host),
     // With a quorum, now or after one start, the member list can be given the new address.
     ...(isQuorumLost ? addressFindings(host) : []),
   ])

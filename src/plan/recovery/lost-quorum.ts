@@ -4,8 +4,9 @@ import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from '../plan.js'
+import { whyNotForceable } from '../state/adopted.js'
 import { databaseAheadFinding } from '../state/database-ahead.js'
-import { type Survivors, survivorsOfLostQuorum, hasNewerLog, whyNotForceable } from '../state/survivors.js'
+import { type Survivors, survivorsOfLostQuorum, hasNewerLog } from '../state/survivors.js'
 
 const DOCS = 'docs/lost-quorum.md'
 

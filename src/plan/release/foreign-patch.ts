@@ -6,12 +6,13 @@ import type { TargetState } from '../../cluster/target.js'
 import { highestVersion, isDowngrade, minorOf } from '../../cluster/version.js'
 import type { MemberChange } from '../changes.js'
 import { aboutInput, type Finding } from '../plan.js'
+import { installationOn } from '../state/installation.js'
 
 /** Returns the version of the other tool's binary; empty if there is none. */
-const foreignVersion = ({ host }: MemberChange): string => host.adopted?.program.version ?? ''
+const foreignVersion = ({ host }: MemberChange): string => installationOn(host).foreignBinary?.version ?? ''
 
-const startsForeignBinary = ({ host: { adopted } }: MemberChange): boolean =>
-  adopted !== undefined && adopted.layout.adopted?.program === adopted.program.path
+const startsForeignBinary = ({ host }: MemberChange): boolean =>
+  installationOn(host).foreignBinary?.isStarted === true
 
 export const foreignPatchFindings = (
   { release: { version: to }, allowDowngrade }: TargetState,

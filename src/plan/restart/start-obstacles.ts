@@ -17,22 +17,16 @@ import { CERTIFICATE_UNUSABLE, hasUnusableCertificate } from '../checks/links.js
 import type { WorkOnHost } from '../checks/space.js'
 import { type HostFinding, when } from '../findings.js'
 import { bootFactsOf } from '../stages/restart-turns.js'
-import { hostOf, peerCaOn } from '../state/hosts.js'
+import { hostOf } from '../state/hosts.js'
+import { installationOn, layoutOn } from '../state/installation.js'
 import { whyStartIsUnsafe } from '../state/versions.js'
 
 /** Returns the paths without which a member does not start, apart from those that systemd knows. */
-export const pathsNeededToStart = (
-  desired: Desired,
-  { member, adopted }: HostObserved,
-): readonly string[] => {
-  const layout = adopted?.layout ?? layoutOf(desired, { name: member })
-  const files = layout.adopted
-    ? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
-    : [toolPath(layout, 'etcd'), ...Object.values(tlsFilePaths(layout))]
-  const config = (adopted?.override.config ?? adopted?.config)?.path ?? ''
-  return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) =>
-    path.startsWith('/'),
-  )
+export const pathsNeededToStart = (desired: Desired, host: HostObserved): readonly string[] => {
+  const layout = layoutOn(host, layoutOf(desired, { name: host.member }))
+  const { configPath = '' } = installationOn(host)
+  const files = [toolPath(layout, 'etcd'), ...Object.values(tlsFilePaths(layout)), configPath]
+  return [...new Set([layout.dataDir, layout.walDir, ...files])].filter((path) => path.startsWith('/'))
 }
 
 /** Reports everything on a member's host that prevents its restart, or the host's reboot. */
@@ -109,13 +103,12 @@ const unusableTlsFindings = (
   hosts: readonly HostObserved[],
   now: Date,
 ): readonly HostFinding[] => {
-  const peerCa = peerCaOn(host)
+  const { peerCa } = installationOn(host)
   const distrusted = hosts.filter(
-    ({ files: { peerCertificate } }) => peerCertificate && !isTrustedBy(peerCertificate.text, peerCa),
+    ({ files: { peerCertificate } }) =>
+      peerCa && peerCertificate && !isTrustedBy(peerCertificate.text, peerCa.pem),
   )
-  // Another tool's member may have no CA file for peers.
-  const checksPeers = !host.adopted || peerCa !== ''
-  if (checksPeers && host.process?.caChangedSince && distrusted.length > 0) {
+  if (host.process?.caChangedSince && distrusted.length > 0) {
     return [
       {
         kind: 'ca-edited',

@@ -5,10 +5,10 @@ import { isPlainUrl } from '../../cluster/member.js'
 import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
 import { commonNameOf } from '../../etcd/common-name.js'
 import { commonNameIn } from '../../etcd/settings/peer-names.js'
-import { ignoresCertificateNames } from '../checks/authentication.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import type { RestoreSituation } from './old-cluster.js'
 
 const accountChanges = (noun: string, current: DigestsByName, restored: DigestsByName): readonly string[] => {
@@ -73,7 +73,7 @@ const mayAcceptMemberCertificates = (
 ): boolean =>
   desired.members.some((member) => {
     const host = hostOf(observed, member)
-    if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
+    if (isPlainUrl(member.clientUrl) || !installationOn(host).acceptsCertificateLogin) return false
     // In etcd-deploy's layout, the restore replaces a certificate that has another subject.
     const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
     const names = [

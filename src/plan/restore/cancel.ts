@@ -22,6 +22,7 @@ import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { cancel } from '../stages/restore.js'
 import { hostOf } from '../state/hosts.js'
+import { layoutOn } from '../state/installation.js'
 import { recordedMembersWithHosts } from './old-cluster.js'
 
 /**
@@ -135,9 +136,8 @@ export const layoutOfRestore = (
 ): Layout | undefined => {
   const hostWithUnit = [host, ...observed.hosts].find(({ service }) => service.unit)
   if (hostWithUnit === undefined) return undefined
-  if (hostWithUnit.adopted) return hostWithUnit.adopted.layout
   const { serviceUser } = inputsFromUnit(hostWithUnit.service.unit?.text ?? '')
-  return { ...layoutInUnit(desired, hostWithUnit), serviceUser }
+  return layoutOn(hostWithUnit, { ...layoutInUnit(desired, hostWithUnit), serviceUser })
 }
 
 const cancelPreflightFindings = (desired: Desired, observed: Observed, name: string): readonly Finding[] => {

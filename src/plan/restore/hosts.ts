@@ -28,7 +28,7 @@ import { checkHost } from '../checks/checks.js'
 import { settingsCheck } from '../checks/environment.js'
 import { mustKeepCertificate } from '../checks/issuer-change.js'
 import { inheritedListenerFindings } from '../checks/plain-listeners.js'
-import { differencesOf } from '../differences/differences.js'
+import { differencesOf, directoryDifferences } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
@@ -158,6 +158,11 @@ export const certificateFindings = (
     }
   })
 }
+
+/** Checks whether a host needs files or directories before it can take the restored data. */
+export const isUnprepared = (desired: Desired, { member, host, differences }: RestoredHost): boolean =>
+  differences.length > 0 ||
+  (!layoutOf(desired, member).adopted && directoryDifferences(desired, host).length > 0)
 
 /**
  * Reports members that a restore cannot change: they run in a container, or the inputs would change an

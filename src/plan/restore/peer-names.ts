@@ -1,9 +1,11 @@
 /** A restore starts all members at once, so `--peer-cert-allowed-cn` can change with their certificates. */
 import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
 import { admitsName, ALLOWED_CN, allowedCnValue, commonNameIn } from '../../etcd/settings/peer-names.js'
 import { quoteArgument } from '../../etcd/unit/parse-unit.js'
 import { settingsFromUnit } from '../../etcd/unit/read-unit.js'
-import { peerNameOn } from '../certificates/common-name.js'
+import { peerNameOn, peerNameFindings, multipleCnFindings } from '../certificates/common-name.js'
+import type { Finding } from '../plan.js'
 import type { RestoredHost } from './hosts.js'
 
 /**
@@ -33,3 +35,9 @@ export const withPeerNamesAllowed = (
     }
   })
 }
+
+/** Checks the names in the units that `withPeerNamesAllowed` may rewrite. */
+export const restoredPeerNameFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  desired.adoptedLayouts
+    ? []
+    : [...peerNameFindings(desired, observed), ...multipleCnFindings(desired, desired)]

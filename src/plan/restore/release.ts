@@ -14,6 +14,7 @@ import {
   oldestAcceptedMinor,
 } from '../release/point-of-no-return.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import { uncommittedRestore, type RestoreSituation } from './old-cluster.js'
 
 /** A retired unit is the disabled one that a removed member leaves behind. */
@@ -59,7 +60,7 @@ export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnap
     minor === minorBeforeRestore(situation, snapshot) &&
     minor in BEST_PATCH &&
     compareMinors(installed, `${minor}.0`) > 0 &&
-    !situation.observed.hosts.some(({ adopted }) => adopted?.program.version === installed)
+    !situation.observed.hosts.some((host) => installationOn(host).foreignBinary?.version === installed)
   // In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
   // Its release would complete the upgrade.
   const isReleaseUsable = canBumpRevision(release) && ['', minorOf(release)].includes(minor)

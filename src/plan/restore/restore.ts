@@ -5,7 +5,7 @@
 import { firstDestroyedMember } from '../../cluster/data/history.js'
 import { isRestoreUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/data/restore-record.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
-import { describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
+import { describeCluster, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Clients } from '../../cluster/keys/clients.js'
 import type { SnapshotContents } from '../../cluster/keys/keys.js'
 import { inMebibytes } from '../../cluster/sizes.js'
@@ -15,10 +15,8 @@ import { computeClusterId, bootstrapMemberId } from '../../etcd/storage/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
 import { blockedIfAny, blocked } from '../blocked.js'
-import { multipleCnFindings, peerNameFindings } from '../certificates/common-name.js'
 import { blockEmptyHosts } from '../checks/empty-hosts.js'
 import { blockForeignFiles } from '../checks/foreign-files.js'
-import { directoryDifferences } from '../differences/differences.js'
 import { when } from '../findings.js'
 import { networkFindings, withRetainedSourceAddresses } from '../members/networks.js'
 import {
@@ -41,7 +39,13 @@ import {
 import { v2RestoreFindings, v2RestoreWarnings } from '../warnings/v2-keys.js'
 import { accessWarnings, lockedOutFindings } from './access.js'
 import { clientEffects, leaseWarnings, patroniFindings } from './clients.js'
-import { certificateFindings, type RestoredHost, planRestoredHost, restoreHostFindings } from './hosts.js'
+import {
+  certificateFindings,
+  type RestoredHost,
+  planRestoredHost,
+  restoreHostFindings,
+  isUnprepared,
+} from './hosts.js'
 import {
   uncommittedRestore,
   hostsWithMember,
@@ -51,7 +55,7 @@ import {
   type RestoreSituation,
 } from './old-cluster.js'
 import { isOnHosts, type Outsider, outsiderFindings } from './outsiders.js'
-import { withPeerNamesAllowed } from './peer-names.js'
+import { withPeerNamesAllowed, restoredPeerNameFindings } from './peer-names.js'
 import { stopAfterFindings, releaseFindings, upgradeCompletedByRestore } from './release.js'
 
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
@@ -90,14 +94,11 @@ export const preflightFindings = (
   const { desired, observed } = situation
   // Reuse deploy's check of `etcd-args`, which adds its findings to a plan: here an empty one.
   const flagCheck = blockNewUnsafeFlags(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
-  const keepsOtherToolUnits = desired.adoptedLayouts !== undefined
   return [
     ...releaseFindings(desired.release.version, snapshot),
     ...stopAfterFindings(situation, snapshot),
     ...unknownFlagFindings(desired, desired.release.version),
-    ...(keepsOtherToolUnits
-      ? []
-      : [...peerNameFindings(desired, observed), ...multipleCnFindings(desired, desired)]),
+    ...restoredPeerNameFindings(desired, observed),
     ...(flagCheck.kind === 'blocked' && !uncommittedRestore(situation) ? flagCheck.findings : []),
     ...(uncommittedRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
     ...networkFindings(desired, { ...observed, links: [] }),
@@ -136,9 +137,6 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
   ])
   if (refusal) return refusal
   const allNames = stayingAndLeavingMembers(desired).map(({ name }) => name)
-  const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
-    differences.length > 0 ||
-    (!layoutOf(desired, member).adopted && directoryDifferences(desired, host).length > 0)
   const clusterId = oldClusterId(situation)
   const effects = clientEffects(verified.clients, situation.restoreRequest, isServing)
   const completesUpgrade = upgradeCompletedByRestore(situation, snapshot)
@@ -148,7 +146,7 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
       revokesLeases: situation.restoreRequest.leases === 'revoke',
       // The members that need each stage, in order: install files, build the new data, stop the old member,
       // commit (`closed`: the service cannot start before that), and start on the new data (`opening`).
-      unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
+      unprepared: hosts.filter((one) => isUnprepared(desired, one)).map(({ member }) => member.name),
       building: desired.members.map(({ name }) => name),
       stopping: allNames,
       closed: allNames,

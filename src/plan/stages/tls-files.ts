@@ -1,6 +1,5 @@
 import { adoptedTlsDir } from '../../cluster/paths.js'
 import { firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
-import { isAdopted } from '../state/adopted.js'
 import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
@@ -18,7 +17,7 @@ export const tlsFiles: StageDefinition<'tls-files'> = {
   certifies: true,
   plan: ({ desired, changes }) =>
     changes.flatMap(({ member, host }) => {
-      if (desired.tlsStep !== 'listen' || !isAdopted(host) || !needsTlsFiles(host)) return []
+      if (desired.tlsStep !== 'listen' || !needsTlsFiles(host)) return []
       const { dns, ips } = firstCertificateRequest(desired, member, host).sans
       const directory = adoptedTlsDir(host.adopted.layout.serviceName)
       return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` }

@@ -8,7 +8,6 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { adoptedTlsDir, tlsFilePaths } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { isEveryAddress, socketsIn } from '../../etcd/settings/in-force.js'
-import { memoizeByObject } from '../../etcd/settings/settings.js'
 import {
   portsWithoutCertificate,
   servesPlainClients,
@@ -19,12 +18,11 @@ import {
 import { foreignSettings, isOurOverrideFile, type TextFile } from '../../etcd/unit/foreign-start.js'
 import { type CertificateRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { when } from '../findings.js'
-import { type AdoptedMember, startConfigOf } from './adopted.js'
+import { type AdoptedMember, startConfigOf, nextStartOfAdopted, isAdopted } from './adopted.js'
 
 /** Returns the settings of an adopted member's next start, with this action's drop-in. */
-export const nextStartFlags = memoizeByObject(
-  (host: AdoptedMember): readonly EtcdFlag[] => foreignSettings(startConfigOf(host)).knownFlags,
-)
+export const nextStartFlags = (host: AdoptedMember): readonly EtcdFlag[] =>
+  nextStartOfAdopted(host).knownFlags
 
 export const addedTlsFiles = ({ adopted }: AdoptedMember) =>
   tlsFilePaths({ caDir: adoptedTlsDir(adopted.layout.serviceName) })
@@ -33,8 +31,8 @@ const usesAddedTlsFiles = (host: AdoptedMember): boolean =>
   nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate)
 
 /** Checks whether a member needs the added TLS files. Once a port uses them, only a renewal replaces them. */
-export const needsTlsFiles = (host: AdoptedMember): boolean =>
-  !usesAddedTlsFiles(host) && portsWithoutCertificate(nextStartFlags(host)).length > 0
+export const needsTlsFiles = (host: HostObserved): host is AdoptedMember =>
+  isAdopted(host) && !usesAddedTlsFiles(host) && portsWithoutCertificate(nextStartFlags(host)).length > 0
 
 /**
  * Returns what our systemd drop-in must add for a step of the migration: `listen` adds a TLS listener for

@@ -3,20 +3,28 @@
  * `host.adopted` has the facts about its unit, and `layout.adopted` the binary and TLS paths that the tool
  * chose.
  */
+import type { Member } from '../../cluster/member.js'
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
 import { overridePaths } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
-import type { StartConfig } from '../../etcd/unit/foreign-start.js'
+import { memoizeByObject } from '../../etcd/settings/settings.js'
+import { type StartConfig, foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
+import { valuesInEffect } from '../../etcd/unit/rewrite-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
+import { hostOf } from './hosts.js'
 
 export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 
 export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
 
-/** Returns the path of the etcd that another tool has installed, if it is this release. */
-export const otherToolsBinary = ({ adopted }: HostObserved, version: string): string | undefined =>
-  adopted?.program.version === version ? adopted.program.path : undefined
+/** Returns the host of a member that a stage for adopted members lists. */
+export const adoptedHostOf = (observed: Observed, member: Pick<Member, 'name'>): AdoptedMember => {
+  const host = hostOf(observed, member)
+  if (!isAdopted(host)) throw new Error(`${member.name} is not adopted`)
+  return host
+}
 
 /** Without `Type=notify`, systemd reports a service as active while etcd still loads its database. */
 export const isActiveBeforeServing = (host: HostObserved): boolean =>
@@ -37,6 +45,11 @@ export const startConfigOf = ({ adopted, environment, process }: AdoptedMember):
     configs: configs.flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
   }
 }
+
+/** Returns the settings of an adopted member's next start, with our drop-in. */
+export const nextStartOfAdopted = memoizeByObject((host: AdoptedMember) =>
+  foreignSettings(startConfigOf(host)),
+)
 
 /**
  * Checks whether the hosts run another tool's cluster, adopted or in containers, that uses no CA: it has
@@ -63,3 +76,21 @@ export const canAllMigrateLayout = (hosts: readonly HostObserved[]): boolean =>
 /** Returns a suffix for advice that offers `layout: own` as an alternative; empty if that is impossible. */
 export const migrationAdviceSuffix = (host: HostObserved): string =>
   canMigrateLayout(host) ? ', or set layout to own' : ''
+
+/**
+ * Returns a clause on why sh/data/force-new-cluster.sh cannot start a member that another tool has set up;
+ * undefined if it can, or if the member is in this action's layout.
+ */
+export const whyNotForceable = ({
+  adopted,
+  service,
+  exposedParents = [],
+}: HostObserved): string | undefined => {
+  if (adopted === undefined) return undefined
+  if (adopted.config) return `etcd reads only ${adopted.config.path}`
+  if (valuesInEffect(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
+    return 'its unit does not report when etcd is ready'
+  if (adopted.layout.walDir !== '') return 'its WAL is outside its data directory'
+  const exposed = exposedParents.find(({ of }) => of === 'data')
+  return exposed && `users other than root can write to ${exposed.path}`
+}

@@ -9,6 +9,7 @@ import {
   UNKNOWN_LOCATIONS,
 } from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
+import { installationOn } from './installation.js'
 
 /** What manages a member. A deploy changes `other-tool` through a drop-in, and never changes `container`. */
 export type Manager = 'etcd-deploy' | 'other-tool' | 'container'
@@ -20,16 +21,16 @@ export interface CurrentMember extends EtcdLocations {
   readonly holdsData: boolean
 }
 
-/** Returns the text of a host's unit without its drop-ins; empty if it has none. */
-export const unitTextOf = ({ adopted, service }: HostObserved): string =>
-  adopted?.units[0]?.unitText ?? service.unit?.text ?? ''
-
 /** Returns undefined if the host has neither a service nor a container for the member. */
 export const currentMemberOn = memoizeByObject((host: HostObserved): CurrentMember | undefined => {
   const { adopted, container, process, service, stoppedUnitDataDirs = [] } = host
   if (!(adopted ?? container ?? process ?? service.unit) && service.loadState !== 'loaded') return undefined
   return {
-    managedBy: container ? 'container' : isOurUnit(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
+    managedBy: container
+      ? 'container'
+      : isOurUnit(installationOn(host).unitText)
+        ? 'etcd-deploy'
+        : 'other-tool',
     holdsData: process !== undefined || (adopted ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
     ...(pathsAndPortsOf(host) ?? UNKNOWN_LOCATIONS),
   }

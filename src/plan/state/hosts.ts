@@ -15,7 +15,3 @@ export const isMemberDown = (observed: Observed, { name }: Pick<Member, 'name'>)
   hostOf(observed, { name }).service.activeState !== 'active' ||
   observed.cluster === undefined ||
   observed.cluster.statuses?.some(({ member }) => member === name) === false
-
-/** Returns the CA file that a host's member has for its peers, as PEM; empty if there is none. */
-export const peerCaOn = ({ adopted, files }: HostObserved): string =>
-  adopted?.peerCaPem ?? files.ca?.text ?? ''

@@ -10,11 +10,10 @@ import { toolPath } from '../../cluster/paths.js'
 import { checkFlag } from '../../etcd/flags/check-flag.js'
 import { redactValue } from '../../etcd/settings/redact.js'
 import type { Setting } from '../../etcd/settings/settings.js'
-import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { inheritedFromUnit, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
-import { type AdoptedMember, isAdopted, startConfigOf } from './adopted.js'
-import { unitTextOf } from './current-member.js'
+import { type AdoptedMember, isAdopted, nextStartOfAdopted } from './adopted.js'
+import { installationOn } from './installation.js'
 
 /** The inputs that match a unit. The unit is ours, or is another tool's that `layout: own` will replace. */
 export interface PresentUnit extends UnitInputs {
@@ -36,7 +35,7 @@ const NOT_INHERITED_FLAGS =
  * `etcd-args` would accept, except the config file, discovery, auto-TLS and separate client certificates.
  */
 export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
-  const { all } = foreignSettings(startConfigOf(host))
+  const { all } = nextStartOfAdopted(host)
   const flags = all.map(({ name, value = '' }) => ({ name, value }))
   return all.filter(
     ({ name, value = '' }) =>
@@ -67,10 +66,10 @@ export const presentMemberOn = (
   { migrateLayout }: Pick<Desired, 'migrateLayout'>,
   host: HostObserved,
 ): PresentMember | undefined => {
-  const ours = memberFromOurUnit(host, unitTextOf(host))
+  const ours = memberFromOurUnit(host, installationOn(host).unitText)
   if (ours || !migrateLayout || !isAdopted(host)) return ours
   const { layout } = host.adopted
-  const settings = { ...foreignSettings(startConfigOf(host)), program: toolPath(layout, 'etcd') }
+  const settings = { ...nextStartOfAdopted(host), program: toolPath(layout, 'etcd') }
   const withDropIns = host.service.unit?.text ?? ''
   const names = flagsToInherit(host)
     .filter((flag) => !mayHoldSecret(flag))

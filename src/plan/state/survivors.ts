@@ -4,10 +4,8 @@
  */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { quorumOf, hasPeerAddress } from '../../cluster/member.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import { valuesInEffect } from '../../etcd/unit/rewrite-start.js'
 import { when } from '../findings.js'
 
 /** What is left of a cluster that has lost its quorum. */
@@ -163,22 +161,4 @@ const compareLogs = ({ last: one }: OfflineData, { last: other }: OfflineData): 
 const compareDecimals = (one = '-1', other = '-1'): number => {
   const difference = BigInt(one) - BigInt(other)
   return difference > 0n ? 1 : difference < 0n ? -1 : 0
-}
-
-/**
- * Returns a clause on why sh/data/force-new-cluster.sh cannot start a member that another tool has set up;
- * undefined if it can, or if the member is in this action's layout.
- */
-export const whyNotForceable = ({
-  adopted,
-  service,
-  exposedParents = [],
-}: HostObserved): string | undefined => {
-  if (adopted === undefined) return undefined
-  if (adopted.config) return `etcd reads only ${adopted.config.path}`
-  if (valuesInEffect(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
-    return 'its unit does not report when etcd is ready'
-  if (adopted.layout.walDir !== '') return 'its WAL is outside its data directory'
-  const exposed = exposedParents.find(({ of }) => of === 'data')
-  return exposed && `users other than root can write to ${exposed.path}`
 }

@@ -14,6 +14,7 @@ import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 import type { UserChange } from '../stages/users.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import type { WantedUser } from './difference.js'
 
 /** How one member identifies its clients. */
@@ -68,8 +69,7 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
     const flags = isForeign ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
     const checksCommonNames = !adopted || hasCertificateLogin(flags)
     const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames
-    // etcdctl uses the server certificate, or the one that `clientPair` selects for an adopted member.
-    const clientCertificate = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
+    const clientCertificate = files[`${installationOn(host).clientPair}Certificate`]
     // Only a certificate that this run has yet to issue has the field `names`. It also has `subject` if it is
     // an adopted member's first, which gets the requested subject. A renewed one keeps its old subject.
     const isNew =

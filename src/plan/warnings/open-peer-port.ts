@@ -17,7 +17,7 @@ import type { Message } from '../../message.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import { when } from '../findings.js'
 import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'
-import { canMigrateLayout, isAdopted } from '../state/adopted.js'
+import { canMigrateLayout } from '../state/adopted.js'
 
 const RESTRICTING_FLAGS = [ALLOWED_CN, ALLOWED_HOSTNAME]
 
@@ -43,9 +43,7 @@ export const openPeerPortWarnings = (desired: Desired, observed: Observed): read
 const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
   const members = hosts
     .filter(({ hasMemberData }) => hasMemberData)
-    .map((host) =>
-      desired.tls && isAdopted(host) && needsTlsFiles(host) ? withAddedTlsFiles(host, desired) : host,
-    )
+    .map((host) => (desired.tls && needsTlsFiles(host) ? withAddedTlsFiles(host, desired) : host))
   if (hosts.some(({ container }) => container !== undefined)) return ''
   const allGetOurUnit = !desired.adoptedLayouts
   if (allGetOurUnit) {

@@ -6,14 +6,12 @@ import type { Desired } from '../../cluster/desired.js'
 import type { V2Keys } from '../../cluster/keys/v2-keys.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { unitSettings } from '../../etcd/settings/settings.js'
 import { describeV2Keys, ENABLE_V2, servesV2 } from '../../etcd/storage/v2-keys.js'
-import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import type { MessageParts } from '../../message.js'
 import { blocked } from '../blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } from '../plan.js'
 import { membersIn } from '../stage.js'
-import { isAdopted, startConfigOf } from '../state/adopted.js'
+import { installationOn } from '../state/installation.js'
 import type { PlanWithTarget } from '../step.js'
 import { predictObservedAfter } from '../steps/forecast.js'
 
@@ -81,7 +79,7 @@ export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
 }
 
 const startsWithV2 = (host: HostObserved): boolean => {
-  const settings = isAdopted(host) ? foreignSettings(startConfigOf(host)) : unitSettings(host)
+  const settings = installationOn(host).nextStart
   return servesV2(host.binaries.etcd?.version ?? '', settings?.get(ENABLE_V2).value)
 }
 
