@@ -3927,6 +3927,8 @@ var redact = __webpack_require__(79277);
 var settings_tls = __webpack_require__(16887);
 // EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
 var foreign_start = __webpack_require__(55640);
+// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
+var settings_block = __webpack_require__(93708);
 // EXTERNAL MODULE: ./src/etcd/validation/validate.ts + 4 modules
 var validate = __webpack_require__(61314);
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -4000,6 +4002,7 @@ const mergeWithRecordedOverrides = ({ units }, originalSettings, requested) => {
 		tls: (0,settings_tls/* mergeTlsRequests */.Y6)(recorded.tls, requested.tls),
 		metricsUrls: requested.metricsUrls ?? recorded.metricsUrls,
 		localHttpListener: requested.localHttpListener ?? recorded.localHttpListener,
+		systemdSettings: requested.systemdSettings ?? recorded.systemdSettings,
 		translatedFlags: recorded.translatedFlags,
 	};
 };
@@ -4020,6 +4023,7 @@ const recordedDisablingFlags = (recorded, originalSettings, { version, args = []
 };
 
 ;// CONCATENATED MODULE: ./src/etcd/drop-in/drop-in.ts
+
 
 
 
@@ -4223,18 +4227,20 @@ const planDropIn = (start, spec) => {
 	};
 	const isSet = (flag) => original.all.some((one) => one.name === flag.name && (0,config_keys/* canonicalValue */.ij)(settingAsFlag(one)) === (0,config_keys/* canonicalValue */.ij)(flag));
 	const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0;
-	if (isAlreadyInEffect && program === current.program && !start.units.some(foreign_start/* isOurOverrideFile */.bA))
+	const oldDropIn = start.units.find(foreign_start/* isOurOverrideFile */.bA);
+	const systemdChanges = (0,settings_block/* systemdSettingChanges */.pW)(oldDropIn?.text, overrides.systemdSettings);
+	if (isAlreadyInEffect && program === current.program && !oldDropIn && systemdChanges.length === 0)
 		return unchanged;
 	const { execStartEdits, config } = moveEditsToConfigCopy(start, original, edits, spec);
+	const toRecord = { ...overrides, translatedFlags: edits.removed };
+	const dropIn = (0,drop_in_text/* renderDropIn */.Fl)(start, original, toRecord, execStartEdits);
 	const obstacles = [
-		...execStartFindings(start, original, execStartEdits, spec),
+		...(dropIn.includes('\nExecStart=') ? execStartFindings(start, original, execStartEdits, spec) : []),
 		...dropInUnknownFlagFindings(edits, spec),
 		...execStartEdits.findings,
 	];
 	if (obstacles.length > 0)
 		return { ...unchanged, findings: obstacles };
-	const toRecord = { ...overrides, translatedFlags: edits.removed };
-	const dropIn = (0,drop_in_text/* renderDropIn */.Fl)(start, original, toRecord, execStartEdits);
 	const files = config === undefined ? { dropIn } : { dropIn, config };
 	const next = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.dropInDir, files));
 	const peerFlagNames = (spec.peerFlags ?? []).map(({ name }) => name);
@@ -4259,6 +4265,7 @@ const planDropIn = (start, spec) => {
 		...(unresolvedStartArguments(current) === unresolvedStartArguments(next)
 			? []
 			: [`ExecStart= in ${original.line.path} has changed`]),
+		...systemdChanges,
 	];
 	const isChange = changes.length > 0 || next.program !== current.program;
 	const unappliedInputs = isCopyLost ? [] : findUnappliedInputs(overrides, current, changedNames);
@@ -4299,12 +4306,14 @@ const startAfterDropIn = (start, dropInDir, files) => {
 /* harmony export */   zO: function() { return /* binding */ readDropIn; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(89194);
+/* harmony import */ var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
 /* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
 /* harmony import */ var _unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
 /* harmony import */ var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+/* harmony import */ var _unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
+
 
 
 
@@ -4331,6 +4340,7 @@ const readDropIn = (text) => {
 		metricsUrls: values('metrics-urls')[0],
 		localHttpListener: listener === undefined ? undefined : listener === 'true',
 		translatedFlags: values('translated'),
+		systemdSettings: (0,_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__/* .systemdSettingsIn */ .UI)(text),
 	};
 };
 const flagAsArgument = ({ name, value }) => `--${name}=${value}`;
@@ -4343,12 +4353,26 @@ const overrideComments = ({ program, args = [], peerFlags = [], tls, metricsUrls
 	'local-http-listener': [localHttpListener?.toString()],
 	translated: translatedFlags,
 }).flatMap(([key, values]) => values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${(0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWord */ .XW)(value)}`])));
-const renderDropIn = (start, { line }, overrides, { set, removed }) => {
+const renderDropIn = (start, original, overrides, edits) => {
+	const { program, systemdSettings = [] } = overrides;
+	const hadNoCommand = start.units.find(_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurOverrideFile */ .bA)?.text.includes('\nExecStart=') === false;
+	const changesCommand = program !== undefined || edits.set.length + edits.removed.length > 0;
+	const isOnlyForSettings = !changesCommand && (systemdSettings.length > 0 || hadNoCommand);
+	return [
+		_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc,
+		...overrideComments(overrides),
+		'[Service]',
+		...(isOnlyForSettings ? [] : commandLines(start, original, overrides, edits)),
+		...(0,_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__/* .systemdSettingsBlock */ .yf)(systemdSettings),
+		'',
+	].join('\n');
+};
+const commandLines = (start, { line }, overrides, { set, removed }) => {
 	const names = set.map(({ name }) => name);
 	// `value` is undefined if it has a variable or specifier. Such an argument stays, and a later one wins.
 	const retained = line.args.filter(({ name, value }) => !removed.includes(name) && (value === undefined || !names.includes(name)));
 	const before = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .mergeRepeated */ .TX)((0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .execStartFlags */ .ZX)(start, { ...line, args: retained }));
-	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_6__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
+	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
 	const program = overrides.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteBinaryPath */ .FA)(overrides.program);
 	const args = [
 		line.beforeProgram + program,
@@ -4356,14 +4380,10 @@ const renderDropIn = (start, { line }, overrides, { set, removed }) => {
 		...appended.map((flag) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteArgument */ .on)(flagAsArgument(flag))),
 	];
 	return [
-		_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc,
-		...overrideComments(overrides),
-		'[Service]',
 		...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .variableForFlag */ .oC)(name)}`),
 		'ExecStart=',
 		`ExecStart=${args.join(' \\\n  ')}`,
-		'',
-	].join('\n');
+	];
 };
 
 
@@ -8380,10 +8400,10 @@ const splitSetting = (line) => {
 /* harmony export */   UI: function() { return /* binding */ systemdSettingsIn; },
 /* harmony export */   eF: function() { return /* binding */ describeSystemdSettings; },
 /* harmony export */   eu: function() { return /* binding */ redactSetting; },
+/* harmony export */   pW: function() { return /* binding */ systemdSettingChanges; },
 /* harmony export */   yf: function() { return /* binding */ systemdSettingsBlock; },
 /* harmony export */   zE: function() { return /* binding */ withoutSystemdSettings; }
 /* harmony export */ });
-/* unused harmony export systemdSettingChanges */
 /* harmony import */ var _settings_redact_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79277);
 /* harmony import */ var _service_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63074);
 
@@ -8400,12 +8420,12 @@ const redactSetting = (line) => {
 	return `${name}=${(0,_settings_redact_js__WEBPACK_IMPORTED_MODULE_0__/* .redactValue */ .FI)(name, value)}`;
 };
 const describeSystemdSettings = (lines) => lines.map(redactSetting).join(' and ');
-const systemdSettingChanges = (before, after) => {
-	const [from, to] = [before.map(splitSetting), after.map(splitSetting)];
+const systemdSettingChanges = (unitText = '', wanted = []) => {
+	const [from, to] = [systemdSettingsIn(unitText).map(_service_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSetting */ .n1), wanted.map(_service_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSetting */ .n1)];
 	return [...new Set([...from, ...to].map(({ name }) => name))].flatMap((name) => {
-		const [old = [], wanted = []] = [from, to].map((all) => all.flatMap((setting) => (setting.name === name ? setting.value : [])));
-		const shown = (values) => values.map((value) => redactValue(name, value)).join(', ') || '(none)';
-		return old.join('\n') === wanted.join('\n') ? [] : `${name}: ${shown(old)} -> ${shown(wanted)}`;
+		const [old = [], fresh = []] = [from, to].map((all) => all.flatMap((setting) => (setting.name === name ? setting.value : [])));
+		const shown = (values) => values.map((value) => (0,_settings_redact_js__WEBPACK_IMPORTED_MODULE_0__/* .redactValue */ .FI)(name, value)).join(', ') || '(none)';
+		return old.join('\n') === fresh.join('\n') ? [] : `${name}: ${shown(old)} -> ${shown(fresh)}`;
 	});
 };
 
@@ -45828,4 +45848,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');

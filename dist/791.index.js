@@ -1436,6 +1436,7 @@ const planDropIns = (desired, member, host, currentVersion, clusterVersion = '')
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
 		args: etcd.args,
 		clearsArgs: etcd.clearsArgs,
+		systemdSettings: etcd.systemdSettings,
 		peerFlags: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined,
 		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__/* .tlsRequestFor */ .E8)(desired, host),
 		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
@@ -16718,4 +16719,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ce2f1426d135d7d97fd92dc68123307e989f07effe9ea5b3849facdd4ea9a2a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -41,6 +41,7 @@ import {
   type ForeignSettings,
   unquoteUnitWord,
 } from '../unit/foreign-start.js'
+import { systemdSettingChanges } from '../unit/settings-block.js'
 import { rejectedSettingFindings } from '../validation/validate.js'
 import { configDefaultsFor } from './config-defaults.js'
 import { listenerEdits } from './local-listener.js'
@@ -367,18 +368,20 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
       (one) => one.name === flag.name && canonicalValue(settingAsFlag(one)) === canonicalValue(flag),
     )
   const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
-  if (isAlreadyInEffect && program === current.program && !start.units.some(isOurOverrideFile))
+  const oldDropIn = start.units.find(isOurOverrideFile)
+  const systemdChanges = systemdSettingChanges(oldDropIn?.text, overrides.systemdSettings)
+  if (isAlreadyInEffect && program === current.program && !oldDropIn && systemdChanges.length === 0)
     return unchanged
 
   const { execStartEdits, config } = moveEditsToConfigCopy(start, original, edits, spec)
+  const toRecord = { ...overrides, translatedFlags: edits.removed }
+  const dropIn = renderDropIn(start, original, toRecord, execStartEdits)
   const obstacles = [
-    ...execStartFindings(start, original, execStartEdits, spec),
+    ...(dropIn.includes('\nExecStart=') ? execStartFindings(start, original, execStartEdits, spec) : []),
     ...dropInUnknownFlagFindings(edits, spec),
     ...execStartEdits.findings,
   ]
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
-  const toRecord = { ...overrides, translatedFlags: edits.removed }
-  const dropIn = renderDropIn(start, original, toRecord, execStartEdits)
   const files = config === undefined ? { dropIn } : { dropIn, config }
   const next = foreignSettings(start, withDropInFiles(start, spec.dropInDir, files))
   const peerFlagNames = (spec.peerFlags ?? []).map(({ name }) => name)
@@ -409,6 +412,7 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
     ...(unresolvedStartArguments(current) === unresolvedStartArguments(next)
       ? []
       : [`ExecStart= in ${original.line.path} has changed`]),
+    ...systemdChanges,
   ]
   const isChange = changes.length > 0 || next.program !== current.program
   const unappliedInputs = isCopyLost ? [] : findUnappliedInputs(overrides, current, changedNames)

@@ -47,6 +47,7 @@ export const mergeWithRecordedOverrides = (
     tls: mergeTlsRequests(recorded.tls, requested.tls),
     metricsUrls: requested.metricsUrls ?? recorded.metricsUrls,
     localHttpListener: requested.localHttpListener ?? recorded.localHttpListener,
+    systemdSettings: requested.systemdSettings ?? recorded.systemdSettings,
     translatedFlags: recorded.translatedFlags,
   }
 }

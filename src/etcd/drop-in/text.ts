@@ -8,10 +8,12 @@ import { TLS_STEPS, type TlsRequest } from '../settings/tls.js'
 import {
   execStartFlags,
   type ForeignSettings,
+  isOurOverrideFile,
   type StartConfig,
   unquoteUnitWord,
 } from '../unit/foreign-start.js'
 import { quoteArgument, quoteBinaryPath, quoteWord } from '../unit/parse-unit.js'
+import { systemdSettingsBlock, systemdSettingsIn } from '../unit/settings-block.js'
 
 /** What the user has asked to override. A field that is undefined keeps its recorded value. */
 export interface DropInOverrides {
@@ -27,6 +29,8 @@ export interface DropInOverrides {
   readonly peerFlags?: readonly EtcdFlag[] | undefined
   /** The step of the migration to TLS. It is merged with the recorded one. */
   readonly tls?: TlsRequest | undefined
+  /** `systemd-settings`. Even an empty list replaces the recorded one. */
+  readonly systemdSettings?: readonly string[] | undefined
 }
 
 export interface RecordedOverrides extends DropInOverrides {
@@ -59,6 +63,7 @@ export const readDropIn = (text: string): RecordedOverrides => {
     metricsUrls: values('metrics-urls')[0],
     localHttpListener: listener === undefined ? undefined : listener === 'true',
     translatedFlags: values('translated'),
+    systemdSettings: systemdSettingsIn(text),
   }
 }
 
@@ -86,16 +91,45 @@ const overrideComments = ({
     values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${quoteWord(value)}`])),
   )
 
+interface FlagEdits {
+  readonly set: readonly EtcdFlag[]
+  readonly removed: readonly string[]
+}
+
 /**
- * Returns the drop-in's text. It has the overrides as comments, and UnsetEnvironment= for each edited flag.
- * It then repeats the other tool's ExecStart=, with the flags in `set` added and those in `removed` deleted.
+ * Returns the drop-in's text: the overrides as comments, the command, and `systemd-settings`. A drop-in for
+ * that input alone has no command, which would hide the other tool's later edits.
  */
 export const renderDropIn = (
   start: StartConfig,
+  original: ForeignSettings,
+  overrides: RecordedOverrides,
+  edits: FlagEdits,
+): string => {
+  const { program, systemdSettings = [] } = overrides
+  const hadNoCommand = start.units.find(isOurOverrideFile)?.text.includes('\nExecStart=') === false
+  const changesCommand = program !== undefined || edits.set.length + edits.removed.length > 0
+  const isOnlyForSettings = !changesCommand && (systemdSettings.length > 0 || hadNoCommand)
+  return [
+    UNIT_HEADING,
+    ...overrideComments(overrides),
+    '[Service]',
+    ...(isOnlyForSettings ? [] : commandLines(start, original, overrides, edits)),
+    ...systemdSettingsBlock(systemdSettings),
+    '',
+  ].join('\n')
+}
+
+/**
+ * Returns UnsetEnvironment= for each edited flag, and lines that repeat the other tool's ExecStart=, with the
+ * flags in `set` added and those in `removed` deleted.
+ */
+const commandLines = (
+  start: StartConfig,
   { line }: ForeignSettings,
   overrides: RecordedOverrides,
-  { set, removed }: { readonly set: readonly EtcdFlag[]; readonly removed: readonly string[] },
-): string => {
+  { set, removed }: FlagEdits,
+): readonly string[] => {
   const names = set.map(({ name }) => name)
   // `value` is undefined if it has a variable or specifier. Such an argument stays, and a later one wins.
   const retained = line.args.filter(
@@ -112,12 +146,8 @@ export const renderDropIn = (
     ...appended.map((flag) => quoteArgument(flagAsArgument(flag))),
   ]
   return [
-    UNIT_HEADING,
-    ...overrideComments(overrides),
-    '[Service]',
     ...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${variableForFlag(name)}`),
     'ExecStart=',
     `ExecStart=${args.join(' \\\n  ')}`,
-    '',
-  ].join('\n')
+  ]
 }

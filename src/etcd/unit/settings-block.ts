@@ -31,18 +31,15 @@ export const redactSetting = (line: string): string => {
 export const describeSystemdSettings = (lines: readonly string[]): string =>
   lines.map(redactSetting).join(' and ')
 
-/** Returns a clause for each setting that differs: `Nice: (none) -> -5`. */
-export const systemdSettingChanges = (
-  before: readonly string[],
-  after: readonly string[],
-): readonly string[] => {
-  const [from, to] = [before.map(splitSetting), after.map(splitSetting)]
+/** Returns a clause for each setting in which a unit differs from `wanted`: `Nice: (none) -> -5`. */
+export const systemdSettingChanges = (unitText = '', wanted: readonly string[] = []): readonly string[] => {
+  const [from, to] = [systemdSettingsIn(unitText).map(splitSetting), wanted.map(splitSetting)]
   return [...new Set([...from, ...to].map(({ name }) => name))].flatMap((name) => {
-    const [old = [], wanted = []] = [from, to].map((all) =>
+    const [old = [], fresh = []] = [from, to].map((all) =>
       all.flatMap((setting) => (setting.name === name ? setting.value : [])),
     )
     const shown = (values: readonly string[]): string =>
       values.map((value) => redactValue(name, value)).join(', ') || '(none)'
-    return old.join('\n') === wanted.join('\n') ? [] : `${name}: ${shown(old)} -> ${shown(wanted)}`
+    return old.join('\n') === fresh.join('\n') ? [] : `${name}: ${shown(old)} -> ${shown(fresh)}`
   })
 }

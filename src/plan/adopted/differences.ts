@@ -65,6 +65,7 @@ export const planDropIns = (
     program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
     args: etcd.args,
     clearsArgs: etcd.clearsArgs,
+    systemdSettings: etcd.systemdSettings,
     peerFlags: desired.members.length === 1 ? flagsForPeers(member, host) : undefined,
     tls: tlsRequestFor(desired, host),
     metricsUrls: isInputSet(desired, 'metrics-urls') ? metricsUrls() : undefined,
