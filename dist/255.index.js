@@ -2554,6 +2554,8 @@ var start_at_new_address = __webpack_require__(68107);
 var crashes = __webpack_require__(63582);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
@@ -2561,6 +2563,7 @@ var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
 // Turns the stages of a plan into tasks for the engine, which changes members one at a time. A task lists all
 // members, and `needsChange` marks those to change. An empty `clusterId` means that there is no quorum.
+
 
 
 
@@ -2696,7 +2699,7 @@ const memberTask = ({ desired, observed }, kind, { staying, changing }) => {
 				name: member.name,
 				...joinOrLeave,
 				isVoter: kind !== 'join' && isVoter(observed, member),
-				version: kind === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w)(observed, member), version) : stayingVersion,
+				version: kind === 'join' ? (0,adopted/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w)(observed, member), version) : stayingVersion,
 				needsChange: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(kind === 'join' ? {} : outdatedListField(observed, member.name)),
@@ -5055,8 +5058,6 @@ const rateSandbox = async (site) => {
 	return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown';
 };
 
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 ;// CONCATENATED MODULE: ./src/apply/stages/new-layout.ts
@@ -13672,4 +13673,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20378,8 +20378,8 @@ const parsePrefixes = (text) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  B2: function() { return /* binding */ readDesired; },
   Ko: function() { return /* binding */ readInputs; },
+  "in": function() { return /* binding */ readRequest; },
   ui: function() { return /* binding */ wantsSummary; }
 });
 
@@ -21305,7 +21305,7 @@ const readSshAccess = (form, defaults, context, now) => {
 	const sshProxy = (0,inputs_ssh/* readProxyCommand */.gR)(form, ssh?.jumps ?? [], context.targets);
 	return { ssh, sshProxy, waitMs: form.parse('wait-for-hosts', (0,parse/* durationUpTo */.TH)(HOUR_MS, '5m', 0)) ?? 0 };
 };
-const readDesired = (form, env, now, hasKeyring = false) => {
+const readRequest = (form, env, now, hasKeyring = false) => {
 	const operationName = form.parse('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_VALUES */.zh));
 	const requested = operationName && (0,operations/* operationAndMode */.SQ)(operationName, form.isSet('restore-keys'));
 	(0,safeguards/* reportEmptyGuards */.O)(form, requested);
@@ -21369,7 +21369,7 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 };
 const readInputs = (read, env, now, { problems = [], wording, fallbackFiles = {}, variables = {}, keyring, empty, emptyVariables = {}, clusterFileLines = {}, setByInvocation = [], cluster, } = {}) => {
 	const form = (0,inputs_form/* createForm */.DG)(read, wording, empty, Object.keys(clusterFileLines));
-	const { request, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring);
+	const { request, sshProxy, waitMs, authority, issuer, client } = readRequest(form, env, now, !!keyring);
 	if (request === undefined || problems.length + form.problems.length > 0)
 		throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines, emptyVariables });
 	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.tentativeProblems.find(({ input }) => input === name));
@@ -29659,14 +29659,15 @@ const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ memb
 /* harmony export */   df: function() { return /* binding */ completedUpgrades; },
 /* harmony export */   np: function() { return /* binding */ upgradeCompletedBy; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77559);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74593);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
 /*
  * etcd raises the cluster version as soon as every listed member answers with the newer minor version
  * (server/etcdserver/version/monitor.go), and then rejects the older one. So restarting, replacing or
@@ -29681,16 +29682,17 @@ const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ memb
 
 
 
+
 const memberVersions = (desired, { hosts, cluster, clusterVersion }) => {
 	const names = cluster?.members.flatMap((entry) => {
 		const nameByData = hosts.find(({ dataIdentity }) => dataIdentity?.memberId === entry.id)?.member;
 		// A member that has never started is no sign of an older version.
 		if (nameByData === undefined && entry.name === '' && clusterVersion === undefined)
 			return [];
-		const declared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(entry, peerUrl));
+		const declared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasPeerAddress */ .l0)(entry, peerUrl));
 		return nameByData ?? declared?.name ?? (entry.name || entry.id);
 	}) ?? [...hosts.map(({ member }) => member), ...(desired.forceNewCluster?.gone ?? [])];
-	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .currentVersionOf */ .dd)(host, cluster)]));
+	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, cluster)]));
 	return new Map(names.map((name) => [name, versions.get(name) ?? '']));
 };
 const oldestAcceptedMinor = (desired, observed) => {
@@ -29701,12 +29703,12 @@ const oldestAcceptedMinor = (desired, observed) => {
 		observed.clusterVersion ?? '',
 		...statuses.map(({ storageVersion }) => storageVersion),
 	];
-	const clusterVersion = clusterVersions.find(_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isNegotiatedVersion */ .jk);
+	const clusterVersion = clusterVersions.find(_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isNegotiatedVersion */ .jk);
 	// Once all members answer, the cluster version follows them within seconds.
 	if (clusterVersion !== undefined && reportedVersions.length < versions.length)
-		return { minor: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([clusterVersion, ...reportedVersions])) };
-	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)(versions));
-	const isMixed = versions.some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(version, `${minor}.0`) > 0);
+		return { minor: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .lowestVersion */ .fN)([clusterVersion, ...reportedVersions])) };
+	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .lowestVersion */ .fN)(versions));
+	const isMixed = versions.some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, `${minor}.0`) > 0);
 	const previous = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__/* .MINOR_UPGRADES */ .YK.find(({ to }) => to === minor)?.from;
 	return versions.includes('') && !isMixed && previous ? { minor: previous, isMinorGuessed: true } : { minor };
 };
@@ -29726,7 +29728,7 @@ const versionsAfter = (before, stage, { target, rollout }, observed) => {
 			...stage.items.flatMap((item) => (item.version ? [[item.member, item.version]] : [])),
 		]);
 	if (kind === 'join')
-		return withVersions(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, { name }), version));
+		return withVersions(names, (name) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, { name }), version));
 	// `roll` is a rolling restart. Members that `stop-after` leaves for a later run keep their version.
 	const upgraded = names.filter((name) => !rollout?.remaining.includes(name));
 	if (kind === 'roll' && version !== '' && !keepsVersions)
@@ -29737,7 +29739,7 @@ const STARTING_STAGES = ['roll', 'restart', 'reboot', 'relocate'];
 const upgradeCompletedBy = (step, observed) => {
 	// Nothing is final while a downgrade is enabled: it lowers the cluster version, and can be enabled again.
 	const isMinorUpgrade = step.upgrade?.minor === true;
-	if ((0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngradeEnabled */ .tc)(observed) && !isMinorUpgrade)
+	if ((0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .isDowngradeEnabled */ .tc)(observed) && !isMinorUpgrade)
 		return undefined;
 	const { minor: from, ...certainty } = oldestAcceptedMinor(step.target, observed);
 	const before = memberVersions(step.target, observed);
@@ -29748,22 +29750,22 @@ const upgradeCompletedBy = (step, observed) => {
 		if (after === undefined)
 			continue;
 		versions = after;
-		const to = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([...after.values()].map((version) => version || `${from}.0`));
-		if (from === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(to, `${from}.0`) <= 0)
+		const to = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .lowestVersion */ .fN)([...after.values()].map((version) => version || `${from}.0`));
+		if (from === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(to, `${from}.0`) <= 0)
 			continue;
-		const isOld = (name) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(before.get(name) ?? '', to) < 0;
+		const isOld = (name) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(before.get(name) ?? '', to) < 0;
 		const removed = [...before.keys()].filter((name) => !after.has(name)).sort();
 		return { from, to, removed: removed.some(isOld) ? removed.filter(isOld) : removed, ...certainty };
 	}
 	return undefined;
 };
 const describeUncertainty = ({ isMinorGuessed }) => isMinorGuessed ? ' (unless it is complete already: the cluster version could not be read)' : '';
-const describeCompletionEffect = (upgrade) => `leaves no member on ${upgrade.from} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(upgrade.to)}${describeUncertainty(upgrade)}`;
+const describeCompletionEffect = (upgrade) => `leaves no member on ${upgrade.from} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(upgrade.to)}${describeUncertainty(upgrade)}`;
 const describeCompletedUpgrade = (upgrade) => {
 	const { removed, to } = upgrade;
 	return removed.length === 0
 		? (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .describePointOfNoReturn */ .yz)(to)
-		: `removing ${removed.join(', ')} completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}${describeUncertainty(upgrade)}: ${(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .describePointOfNoReturn */ .yz)(to, 'after that')}`;
+		: `removing ${removed.join(', ')} completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(to)}${describeUncertainty(upgrade)}: ${(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .describePointOfNoReturn */ .yz)(to, 'after that')}`;
 };
 const completedUpgrades = (steps) => steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? []);
 const holdsMembersBack = ({ stopAfter = Infinity, members }, { cluster, offlineData = [] }) => stopAfter === 'all-but-one' ||
@@ -29771,11 +29773,11 @@ const holdsMembersBack = ({ stopAfter = Infinity, members }, { cluster, offlineD
 	(cluster ? [cluster] : offlineData).some((current) => stopAfter < current.members.length);
 const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 	const { from, to, removed } = upgrade;
-	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(requestedVersion, to) > 0 && removed.length === 0) {
+	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(requestedVersion, to) > 0 && removed.length === 0) {
 		return {
 			kind: 'stage-crosses-minor',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('stop-after'),
-			problem: `limits only the last rolling restart, but all members would first go from ${from} to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}, which setting the old version does not undo`,
+			problem: `limits only the last rolling restart, but all members would first go from ${from} to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(to)}, which setting the old version does not undo`,
 			next: `stage each minor version separately, starting with version ${to}`,
 			advice: { set: { version: to } },
 		};
@@ -31942,6 +31944,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /* harmony export */   ZA: function() { return /* binding */ whyNotForceable; },
 /* harmony export */   _o: function() { return /* binding */ canMigrateLayout; },
 /* harmony export */   eN: function() { return /* binding */ migrationAdviceSuffix; },
+/* harmony export */   er: function() { return /* binding */ versionAtJoin; },
 /* harmony export */   nU: function() { return /* binding */ adoptedHostOf; },
 /* harmony export */   qe: function() { return /* binding */ nextStartOfAdopted; },
 /* harmony export */   uk: function() { return /* binding */ startConfigOf; }
@@ -32006,6 +32009,7 @@ const whyNotForceable = ({ adopted, service, exposedParents = [], }) => {
 	const exposed = exposedParents.find(({ of }) => of === 'data');
 	return exposed && `users other than root can write to ${exposed.path}`;
 };
+const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.version) || release;
 
 
 /***/ }),
@@ -32381,7 +32385,6 @@ const hasAfterHook = ({ roll }) => roll.afterMember !== '';
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   dd: function() { return /* binding */ currentVersionOf; },
-/* harmony export */   er: function() { return /* binding */ versionAtJoin; },
 /* harmony export */   fR: function() { return /* binding */ whyStartIsUnsafe; },
 /* harmony export */   nU: function() { return /* binding */ installedVersion; },
 /* harmony export */   tc: function() { return /* binding */ isDowngradeEnabled; },
@@ -32418,7 +32421,6 @@ const installedVersion = ({ binaries, process }) => {
 	const { sha256 = '', version = '' } = binaries.etcd ?? {};
 	return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : '';
 };
-const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.version) || release;
 
 
 /***/ }),
@@ -45848,4 +45850,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -402,13 +402,12 @@ const readClusterId = async (site, { clientUrl }) => {
 const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
 const withChecksumChanges = (host, checksumChanges) => {
 	const { configChangedSince, ...adopted } = host.adopted;
-	// `layout.adopted` has the paths that the other tool chose.
-	const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
+	const caPaths = [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(adopted.layout).ca, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .peerCaPath */ .yJ)(adopted.layout)];
 	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, caPaths) ?? host.caChangedSince,
 	};
 };
 const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
@@ -2439,4 +2438,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -327,13 +327,12 @@ const parseForeignEntries = (rowsOf) => {
 const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
 const withChecksumChanges = (host, checksumChanges) => {
 	const { configChangedSince, ...adopted } = host.adopted;
-	// `layout.adopted` has the paths that the other tool chose.
-	const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
+	const caPaths = [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(adopted.layout).ca, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .peerCaPath */ .yJ)(adopted.layout)];
 	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, caPaths) ?? host.caChangedSince,
 	};
 };
 const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
@@ -3375,20 +3374,22 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 /* harmony export */   xU: function() { return /* binding */ limitRollout; },
 /* harmony export */   yM: function() { return /* binding */ withEffectiveStopAfter; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80572);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
+/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80572);
 /*
  * A staged rollout changes some members now, and the others in later runs. `stop-after` limits how many get
  * the requested version and settings. Hosts store no progress: each run counts the members that need no
  * restart, so repeating a run changes nothing.
  */
+
 
 
 
@@ -3432,10 +3433,10 @@ const needsChange = ({ release }, change) => {
 	return restartCauses.has('unit') || (restartCauses.size > 0 && !isStopped(change));
 };
 const inRolloutOrder = ({ release, etcd }, pending, spared) => {
-	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
+	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	const missingFlags = ({ host }) => {
 		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .currentFlags */ .T7)(host);
-		return etcd.args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, name) !== value).length;
+		return etcd.args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)(settings, name) !== value).length;
 	};
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
 		Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
@@ -3455,26 +3456,26 @@ const holdBack = (change) => {
 		...(restartCauses.has('unit') && {
 			rewritesUnit: false,
 			// For a member that another tool installed, `unit` is our drop-in.
-			unit: (adoptedDropIn ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
+			unit: (adoptedDropIn ? (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host).dropInText : host.service.unit?.text) ?? '',
 		}),
 	};
 };
-const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
+const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
 	kind: 'member-down',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(change.member.name),
 	problem: 'is stopped, and lacks the binary or the unit to start without the requested change',
 	next: 'deploy the version that it ran before, without stop-after, then repeat the stages',
 });
 const heldOnNewerVersionWarnings = ({ release }, held) => {
-	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
+	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], release.version));
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
 	`stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
 		.filter(({ version }) => version !== '')
-		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(version, desired.release.version));
-	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngradeEnabled */ .tc)(observed)
+		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(version, desired.release.version));
+	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngradeEnabled */ .tc)(observed)
 		? differences.some((difference) => difference !== 0)
 		: differences.length > 0 && differences.every((difference) => difference > 0);
 	if (isDowngrading)
@@ -3482,9 +3483,9 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 	if (desired.tlsStep !== undefined)
 		return [cannotPauseFinding('a migration to TLS')];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('ca')), 'a change of the CA certificates'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(changesUrls), 'a change of addresses or ports'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('ca')), 'a change of the CA certificates'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(wanted.some(changesUrls), 'a change of addresses or ports'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
 	].map(cannotPauseFinding);
 };
 const changesUrls = ({ member, host, restartCauses }) => restartCauses.has('address') ||
@@ -3493,10 +3494,10 @@ const changesAuthToken = (desired, { member, host, restartCauses, adoptedDropIn 
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
 	if (!restartCauses.has('unit') || running === undefined)
 		return false;
-	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(running, 'auth-token');
+	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)(running, 'auth-token');
 	const requested = adoptedDropIn
-		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
-		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
+		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
+		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
 	return (requested ?? 'simple') !== (present ?? 'simple');
 };
 const cannotPauseFinding = (change) => ({
@@ -3518,11 +3519,11 @@ const refusalIfStepCannotPause = (runDesired, observed, { stages, changesCommonN
 	if (runDesired.stopAfter === undefined)
 		return undefined;
 	// An interrupted move is finished whatever the inputs are.
-	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData);
+	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_9__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData);
 	return refusalOfPause([
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPauseFinding('a change of the layout')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(beginsMove, cannotPauseFinding('a move of the data')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(changesCommonName, cannotPauseFinding("a change of the members' common name")),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_9__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPauseFinding('a change of the layout')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(beginsMove, cannotPauseFinding('a move of the data')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(changesCommonName, cannotPauseFinding("a change of the members' common name")),
 	]);
 };
 
@@ -12280,6 +12281,8 @@ var planned_work = __webpack_require__(32459);
 var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/installation.ts
+var installation = __webpack_require__(34321);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/survivors.ts
@@ -12410,8 +12413,9 @@ var unsafe_start = __webpack_require__(76668);
 
 
 
+
 const startFindings = (requested, observed, member, host) => {
-	const desired = withPresentLayout(requested, host);
+	const desired = { ...requested, layout: (0,installation/* layoutOn */.Ob)(host, requested.layout) };
 	// Without a unit, the data that was found may be that of another service.
 	const conflicts = host.service.loadState === 'not-found' ? (0,other_services/* otherServiceFindings */.Q)(desired, member, host) : [];
 	const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host);
@@ -12431,7 +12435,6 @@ const startFindings = (requested, observed, member, host) => {
 		}),
 	];
 };
-const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
 const incompleteDataFindings = ({ layout }, { dataIdentity, dataDir }) => (0,plan_findings/* when */.z)(dataIdentity === undefined || dataDir.empty, {
 	kind: 'data-missing',
 	problem: `holds no member data in ${layout.dataDir}`,
@@ -16719,4 +16722,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -371,7 +371,7 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
 		const usage = readHostUsage(read);
 		const knownHosts = source.read('ssh-known-hosts');
 		const form = (0,inputs_form/* createForm */.DG)(read, table/* GENERIC_WORDING */.h8);
-		(0,inputs_read/* readDesired */.B2)(form, env, now);
+		(0,inputs_read/* readRequest */["in"])(form, env, now);
 		const keyForm = (0,inputs_form/* createForm */.DG)(() => '');
 		const written = cluster.values.get('ssh-known-hosts')?.text;
 		if (knownHosts !== '' && !checkers.has(written))
@@ -1040,4 +1040,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427450f152a24471d1d33e285654acb1322b7a918051a7eb539469bfd9001646') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');

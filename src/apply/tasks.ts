@@ -17,11 +17,12 @@ import {
   hasStagedSettings,
 } from '../plan/release/staged-settings.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
+import { versionAtJoin } from '../plan/state/adopted.js'
 import { hostOf, isMemberDown } from '../plan/state/hosts.js'
 import { installationOn } from '../plan/state/installation.js'
 import { findListedMember } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
-import { currentVersionOf, versionAtJoin } from '../plan/state/versions.js'
+import { currentVersionOf } from '../plan/state/versions.js'
 import { membersNearQuota } from '../plan/warnings/risks.js'
 import type { ApplyContext } from './context.js'
 

@@ -1,6 +1,6 @@
 /**
- * The desired state of a cluster, parsed from the inputs. "The action", "we" and "our" mean etcd-deploy. A
- * member that another tool installed is in one of two states:
+ * The desired state of a cluster: a request, resolved against the hosts. "The action", "we" and "our" mean
+ * etcd-deploy. A member that another tool installed is in one of two states:
  * - Adopted: it keeps that tool's unit, binary and TLS files, and we change it through a systemd drop-in.
  * - Migrated: it has our unit, and "inherits" the flags and data directories of its former unit.
  */

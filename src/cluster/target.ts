@@ -1,4 +1,4 @@
-/** The state that one step must reach. Only the planner creates a `Target`; the inputs are `Desired`. */
+/** The state that one step must reach. Only the planner creates a `Target`, from the run's `Desired`. */
 import type { Desired, DesiredCertificates, DesiredEtcd, DesiredRelease, EtcdFlag } from './desired.js'
 
 /**

@@ -6,7 +6,7 @@ import { readPorts } from '../inputs/etcd.js'
 import { createForm } from '../inputs/form.js'
 import { readMembers, resolveTarget } from '../inputs/members.js'
 import { parseSshTarget } from '../inputs/parse-host.js'
-import { readDesired } from '../inputs/read.js'
+import { readRequest } from '../inputs/read.js'
 import { collectInputTexts, type ReadInput } from '../inputs/source.js'
 import { readSshDefaults } from '../inputs/ssh.js'
 import {
@@ -82,7 +82,7 @@ export const checkClusters = (
     const usage = readHostUsage(read)
     const knownHosts = source.read('ssh-known-hosts')
     const form = createForm(read, GENERIC_WORDING)
-    readDesired(form, env, now)
+    readRequest(form, env, now)
     const keyForm = createForm(() => '')
     const written = cluster.values.get('ssh-known-hosts')?.text
     if (knownHosts !== '' && !checkers.has(written)) checkers.set(written, hostKeyChecker(knownHosts))

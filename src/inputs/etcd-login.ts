@@ -8,7 +8,7 @@ import type { Secrets } from './secrets.js'
 const CONTROL = /\p{Cc}/u
 
 /**
- * Returns the `etcdUser` field of `Desired`, if set. Reports a user without a password, and the reverse.
+ * Returns the `etcdUser` field of the request, if set. Reports a user without a password, and the reverse.
  * Errors never quote the user, because people often write `user:password`, as etcdctl accepts it.
  */
 export const readEtcdUser = (form: Form): Pick<Desired, 'etcdUser'> => {

@@ -5,7 +5,7 @@ import { choiceParser, parseSha256 } from './parse.js'
 import { rejectingMissingPlaceholder } from './safeguards.js'
 import { bad, good, type InputName, type Parser } from './table.js'
 
-/** The placeholder in `Desired` until the digest is fetched. It matches no digest, so it approves no plan. */
+/** The placeholder until the digest is fetched. It matches no digest, so it approves no plan. */
 export const FROM_PULL_REQUEST = 'pull-request'
 
 const parseExpectedPlan: Parser<string> = (text) => {

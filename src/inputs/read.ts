@@ -327,7 +327,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, context: SshContext, n
  * Reads the inputs into a request, which is undefined if a needed one is invalid. Returns the credentials and
  * the SSH proxy command separately. Problems are reported in the order of reading.
  */
-export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
+export const readRequest = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
   const operationName = form.parse('operation', oneOf(OPERATION_VALUES))
   const requested = operationName && operationAndMode(operationName, form.isSet('restore-keys'))
   reportEmptyGuards(form, requested)
@@ -412,7 +412,7 @@ export const readInputs = (
   }: InputOrigins = {},
 ): Inputs => {
   const form = createForm(read, wording, empty, Object.keys(clusterFileLines))
-  const { request, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
+  const { request, sshProxy, waitMs, authority, issuer, client } = readRequest(form, env, now, !!keyring)
   if (request === undefined || problems.length + form.problems.length > 0)
     throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines, emptyVariables })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>

@@ -28,7 +28,7 @@ export interface Secrets {
   readonly userPasswords: ReadonlyMap<string, string>
   /** The age identities in `snapshot-identity`. */
   readonly snapshotIdentities: readonly string[]
-  /** `download-base-url` with its login. `Desired` has the URL without it. */
+  /** `download-base-url` with its login. The request has the URL without it. */
   readonly downloadBaseUrl: string
 }
 

@@ -148,7 +148,7 @@ const parseGrantPrefixes = (
 export interface UserInputs {
   /** The users, for every operation; undefined if they are invalid. */
   readonly declared: readonly DeclaredUser[] | undefined
-  /** The fields of `Desired`, which only a deploy has. */
+  /** The fields of the request, which only a deploy has. */
   readonly request: Pick<Desired, 'users' | 'authentication'>
 }
 

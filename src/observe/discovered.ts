@@ -4,7 +4,7 @@
  */
 import { changedByChecksum, type ChecksumChanges } from '../cluster/facts/file-changes.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
-import { dataDirOnHost, unitName } from '../cluster/paths.js'
+import { dataDirOnHost, unitName, peerCaPath, tlsFilePaths } from '../cluster/paths.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 
@@ -18,14 +18,12 @@ export const isLayoutKnown = ({ discovery }: Site): boolean =>
  */
 export const withChecksumChanges = (host: AdoptedHost, checksumChanges: ChecksumChanges): AdoptedHost => {
   const { configChangedSince, ...adopted } = host.adopted
-  // `layout.adopted` has the paths that the other tool chose.
-  const { ca, peerCa } = adopted.layout.adopted?.files ?? {}
+  const caPaths = [tlsFilePaths(adopted.layout).ca, peerCaPath(adopted.layout)]
   const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince
   return {
     ...host,
     adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-    caChangedSince:
-      changedByChecksum(checksumChanges, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+    caChangedSince: changedByChecksum(checksumChanges, caPaths) ?? host.caChangedSince,
   }
 }
 

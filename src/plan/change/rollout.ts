@@ -21,6 +21,7 @@ import {
   WITHOUT_VERSION_FIRST_ADVICE,
 } from '../plan.js'
 import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
+import { installationOn } from '../state/installation.js'
 import { isDowngradeEnabled } from '../state/versions.js'
 
 /** Removes a `stop-after` that includes every member. Any other limit holds back a member that stays. */
@@ -130,7 +131,7 @@ const holdBack = (change: MemberChange): MemberChange => {
     ...(restartCauses.has('unit') && {
       rewritesUnit: false,
       // For a member that another tool installed, `unit` is our drop-in.
-      unit: (adoptedDropIn ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
+      unit: (adoptedDropIn ? installationOn(host).dropInText : host.service.unit?.text) ?? '',
     }),
   }
 }

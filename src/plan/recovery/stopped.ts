@@ -22,6 +22,7 @@ import { DEPLOY_FIRST_ADVICE, aboutMembers, type Finding, type Plan } from '../p
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
+import { layoutOn } from '../state/installation.js'
 import { findListedMember, membershipDifferences } from '../state/member-list.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from '../state/survivors.js'
 import { planReleaseForStart, whyNeedsOtherRelease } from './start-release.js'
@@ -33,7 +34,7 @@ export const startFindings = (
   member: Member,
   host: HostObserved,
 ): readonly HostFinding[] => {
-  const desired = withPresentLayout(requested, host)
+  const desired = { ...requested, layout: layoutOn(host, requested.layout) }
   // Without a unit, the data that was found may be that of another service.
   const conflicts = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
   const blockers = conflicts.length > 0 ? conflicts : missingUnitOrBinaryFindings(desired, host)
@@ -52,10 +53,6 @@ export const startFindings = (
     }),
   ]
 }
-
-/** A member is started with its present service name, user and paths, which are in `adopted` if it is set. */
-const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired =>
-  adopted ? { ...desired, layout: adopted.layout } : desired
 
 /** Reports an adopted member without its WAL or database. Its unit would bootstrap a cluster then. */
 const incompleteDataFindings = (

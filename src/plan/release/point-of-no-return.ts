@@ -13,8 +13,9 @@ import { MINOR_UPGRADES } from '../../etcd/releases/upgrade-rules.js'
 import { describePointOfNoReturn } from '../../etcd/releases/upgrade.js'
 import { aboutInput, aboutMembers, type CompletedUpgrade, type Finding, type StepPlan } from '../plan.js'
 import type { Stage, StageKind } from '../stage.js'
+import { versionAtJoin } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { isDowngradeEnabled, currentVersionOf, versionAtJoin } from '../state/versions.js'
+import { isDowngradeEnabled, currentVersionOf } from '../state/versions.js'
 
 /** The version of each member by name, X.Y.Z; empty if it cannot be read. */
 type Versions = ReadonlyMap<string, string>

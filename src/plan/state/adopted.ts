@@ -94,3 +94,7 @@ export const whyNotForceable = ({
   const exposed = exposedParents.find(({ of }) => of === 'data')
   return exposed && `users other than root can write to ${exposed.path}`
 }
+
+/** Returns the version with which a member joins. Under another tool's unit, it keeps that unit's binary. */
+export const versionAtJoin = (host: HostObserved, release: string): string =>
+  (host.adopted && host.binaries.etcd?.version) || release

@@ -47,7 +47,3 @@ export const installedVersion = ({ binaries, process }: HostObserved): string =>
   const { sha256 = '', version = '' } = binaries.etcd ?? {}
   return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : ''
 }
-
-/** Returns the version with which a member joins. Under another tool's unit, it keeps that unit's binary. */
-export const versionAtJoin = (host: HostObserved, release: string): string =>
-  (host.adopted && host.binaries.etcd?.version) || release

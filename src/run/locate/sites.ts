@@ -18,7 +18,7 @@ import type { HostSession } from '../../ssh/host-session.js'
 
 /** A cluster whose members were found. */
 export interface Located {
-  /** The inputs with the names, URLs and ports that the members have. */
+  /** The request, resolved with the names, URLs and ports that the members have. */
   readonly desired: Desired
   /** One for each session, in the same order. */
   readonly sites: readonly Site[]
