@@ -110,6 +110,18 @@ describe.each([undefined, 'false'])(
   },
 )
 
+it('etcd-args: none removes a flag that repeats a dropped setting of the unit, so the advice moves on', () => {
+  const [inputs, found] = situation({}, { form: 'variables', runs: '3.5.33', more: { 'enable-v2': 'true' } })
+  const flags = [
+    { name: 'enable-v2', value: 'true' },
+    { name: 'quota-backend-bytes', value: '4294967296' },
+  ]
+  const [, repeated] = afterRun([asking('3.5.33', flags, inputs), found])
+  const upgrade = asking('3.6.14', [], inputs)
+  const plan = makePlan({ ...upgrade, etcd: { ...upgrade.etcd, clearsArgs: true } }, repeated, options)
+  expect(adviceOf(plan)).toContain('first deploy 3.5.33 with --enable-v2=false')
+})
+
 it('a staged upgrade from 3.4 with authentication is told at once that it cannot pause', () => {
   const staged = { ...asking('3.5.33'), stopAfter: 1, authentication: true }
   const users = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
