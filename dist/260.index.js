@@ -1060,4 +1060,4 @@ function getExecOutput(commandLine, args, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b1115c20a3166c467672d55b72be0c6f36ff0a335ecea25ce39f7e16de46a5fa') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20828,6 +20828,7 @@ var parse_release = __webpack_require__(88982);
 
 
 
+
 const readRelease = (form, requested) => {
 	const version = form.parseOr('version', parse_release/* parseVersionInput */.gX, '');
 	const mirror = form.parse('download-base-url', inputs_mirror/* parseBaseUrl */.Q2);
@@ -20871,18 +20872,29 @@ const checkArchive = (form, archive, version) => {
 		return reject('contains something in braces other than {version} and {arch}');
 	if (archive.includes('{version}') && version === '')
 		return;
-	const path = archive.replaceAll('{version}', version);
-	if (path.includes('{arch}')) {
-		const found = release/* ARCHITECTURES */.Xe.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file');
-		if (found.length === 0)
-			reject(`is not on this machine for any of ${release/* ARCHITECTURES */.Xe.join(', ')}`);
+	const kinds = release/* ARCHITECTURES */.Xe.flatMap((arch) => {
+		const path = archive.replaceAll('{arch}', arch);
+		return [version, ...versionsBeside(path)].map((one) => pathKind(path.replaceAll('{version}', one)));
+	});
+	if (kinds.includes('file'))
 		return;
-	}
-	const kind = pathKind(path);
-	if (kind === 'none')
+	if (archive.includes('{arch}'))
+		reject(`is not on this machine for any of ${release/* ARCHITECTURES */.Xe.join(', ')}`);
+	else if (kinds[0] === 'none')
 		reject('is not on this machine; put it there first');
-	if (kind === 'other')
+	else
 		reject('is not a regular file');
+};
+const versionsBeside = (path) => {
+	if (!path.includes('{version}'))
+		return [];
+	try {
+		const names = (0,external_node_fs_.readdirSync)((0,external_node_path_.dirname)(path.replace(/\{version\}.*/, 'version')));
+		return names.flatMap((name) => name.match(/3\.\d+\.\d+/g) ?? []);
+	}
+	catch {
+		return [];
+	}
 };
 const pathKind = (path) => {
 	try {
@@ -45850,4 +45862,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7dede15971f7ef98afe3e067b42aff55ecf932b61231a3983558d4faa57387a8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b1115c20a3166c467672d55b72be0c6f36ff0a335ecea25ce39f7e16de46a5fa') throw new Error('etcd-deploy was updated during this run; run it again');

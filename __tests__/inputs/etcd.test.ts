@@ -221,6 +221,17 @@ const DIGEST = 'ab'.repeat(32)
 const DIGESTS = `(example: ${RECOMMENDED_VERSION}/amd64 ${'0123456789abcdef'.repeat(4)})`
 const NO_VERSION = 'is not a version: three numbers X.Y.Z, with an optional v prefix'
 
+it('archive may lack the requested release, which a rollback takes from the hosts, if it has another', () => {
+  writeFileSync(join(tempDir, 'etcd-v3.6.18-arm64.tar.gz'), '')
+  const problemsWith = (name: string) =>
+    problemsIn({ ...deploy, version: '3.5.33', archive: join(tempDir, name) })
+  expect(problemsWith('etcd-v{version}-{arch}.tar.gz')).toEqual([])
+  expect(problemsWith('etcd-v{version}-arm64.tar.gz')).toEqual([])
+  expect(problemsWith('etcd-{version}-arm64.tar.gz')).toEqual([
+    expect.stringContaining('is not on this machine'),
+  ])
+})
+
 it('archive-sha256 accepts lines from SHA256SUMS', () => {
   const lines = [
     `${DIGEST}  etcd-v3.6.14-linux-arm64.tar.gz`,

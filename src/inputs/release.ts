@@ -1,5 +1,6 @@
 /** Reads the inputs that select the etcd release and its source. */
-import { statSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
+import { dirname } from 'node:path'
 import type { DesiredRelease } from '../cluster/desired.js'
 import { type OperationAndMode, isHealthCheck, operationNeeds } from '../cluster/operations.js'
 import { ARCHITECTURES, publicUrl } from '../etcd/releases/release.js'
@@ -55,7 +56,8 @@ const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz'
 
 /**
  * Reports an `archive` that is malformed or names no file on the runner. With `{arch}`, one architecture is
- * enough. `{version}` is tried only for `version`, if set; intermediate releases are checked later.
+ * enough. With `{version}`, so is the archive of any release, because a rollback uses the one that the hosts
+ * have kept. The archives that a plan needs are checked later.
  */
 const checkArchive = (form: Form, archive: string, version: string): void => {
   const reject = (rule: string): void =>
@@ -66,15 +68,25 @@ const checkArchive = (form: Form, archive: string, version: string): void => {
   if (rest.includes('{') && rest.lastIndexOf('}') > rest.indexOf('{'))
     return reject('contains something in braces other than {version} and {arch}')
   if (archive.includes('{version}') && version === '') return
-  const path = archive.replaceAll('{version}', version)
-  if (path.includes('{arch}')) {
-    const found = ARCHITECTURES.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file')
-    if (found.length === 0) reject(`is not on this machine for any of ${ARCHITECTURES.join(', ')}`)
-    return
+  const kinds = ARCHITECTURES.flatMap((arch) => {
+    const path = archive.replaceAll('{arch}', arch)
+    return [version, ...versionsBeside(path)].map((one) => pathKind(path.replaceAll('{version}', one)))
+  })
+  if (kinds.includes('file')) return
+  if (archive.includes('{arch}')) reject(`is not on this machine for any of ${ARCHITECTURES.join(', ')}`)
+  else if (kinds[0] === 'none') reject('is not on this machine; put it there first')
+  else reject('is not a regular file')
+}
+
+/** Returns the versions in the names of the directory entries that `{version}` in `path` chooses between. */
+const versionsBeside = (path: string): readonly string[] => {
+  if (!path.includes('{version}')) return []
+  try {
+    const names = readdirSync(dirname(path.replace(/\{version\}.*/, 'version')))
+    return names.flatMap((name) => name.match(/3\.\d+\.\d+/g) ?? [])
+  } catch {
+    return []
   }
-  const kind = pathKind(path)
-  if (kind === 'none') reject('is not on this machine; put it there first')
-  if (kind === 'other') reject('is not a regular file')
 }
 
 const pathKind = (path: string): 'file' | 'other' | 'none' => {

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { FORMS } from '../../../lab/layouts/lay-out.js'
@@ -7,14 +10,19 @@ import { blankHosts, e2eLab, LATEST } from '../support/lab.js'
 const HOSTS = [1, 2, 3]
 const [OLD, NEW] = LATEST
 const { service } = FORMS['by-hand'].placesOn(1)
-/** A run that needs an archive fails. */
-const OFFLINE = { archive: '/no/such/etcd-{version}.tar.gz' }
+const archives = mkdtempSync(join(tmpdir(), 'archives-'))
+/** A run that needs an archive fails: that of the old release is missing, and the other one is empty. */
+const OFFLINE = { archive: join(archives, 'etcd-{version}.tar.gz') }
 
 let lab: Lab
 beforeAll(async () => {
+  writeFileSync(join(archives, `etcd-${NEW}.tar.gz`), '')
   lab = await e2eLab(HOSTS.length)
 })
-afterAll(() => blankHosts(lab, HOSTS))
+afterAll(async () => {
+  rmSync(archives, { recursive: true })
+  await blankHosts(lab, HOSTS)
+})
 
 const versionsIn = async (cluster: Adopted): Promise<readonly string[]> =>
   [...(await cluster.etcdctl('endpoint', 'status', '-w', 'json')).matchAll(/"version":"([^"]+)"/g)].map(
