@@ -2873,7 +2873,7 @@ const reportDisks = async ({ detail, warn }, checks) => {
 	const slow = results.filter(({ measured }) => isSlow(measured));
 	if (slow.length === 0)
 		return;
-	const times = slow.flatMap(({ measured }) => (measured.ok ? formatMs(measured.value.p99) : []));
+	const times = slow.flatMap(({ measured }) => (measured.ok ? `${Math.ceil(measured.value.p99)} ms` : []));
 	warn((0,message/* ofMember */.mB)(slow.map(({ member }) => member).join(', '), `a write of etcd's log takes ${times.join(', ')} (p99): above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
 };
 const checkDisk = async (context, host) => {
@@ -13673,4 +13673,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b1115c20a3166c467672d55b72be0c6f36ff0a335ecea25ce39f7e16de46a5fa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cded521e61f8085af7a145161b5fa5d972e0b111e5b56a1fca69203d01a54252') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b1115c20a3166c467672d55b72be0c6f36ff0a335ecea25ce39f7e16de46a5fa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cded521e61f8085af7a145161b5fa5d972e0b111e5b56a1fca69203d01a54252') throw new Error('etcd-deploy was updated during this run; run it again');

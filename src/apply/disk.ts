@@ -64,7 +64,7 @@ export const reportDisks = async (
     if (!isSlow(measured)) detail(`${member}: ${describe(measured)}`)
   const slow = results.filter(({ measured }) => isSlow(measured))
   if (slow.length === 0) return
-  const times = slow.flatMap(({ measured }) => (measured.ok ? formatMs(measured.value.p99) : []))
+  const times = slow.flatMap(({ measured }) => (measured.ok ? `${Math.ceil(measured.value.p99)} ms` : []))
   warn(
     ofMember(
       slow.map(({ member }) => member).join(', '),

@@ -42,6 +42,8 @@ export interface Event {
 export interface WorkflowRun {
   readonly failed: boolean
   readonly log: string
+  /** The part of `log` that this action has printed. Absent for a single step. */
+  readonly actionLog?: string
   /** The outputs of the last step that used this action. */
   readonly outputs: Context
 }
@@ -210,6 +212,7 @@ export const runWorkflow = async (workflow: Workflow, event: Event, server: Serv
   return {
     failed: steps.some(({ failed }) => failed),
     log: steps.map(({ log }) => log).join(''),
+    actionLog: steps.flatMap(({ uses, log }) => (uses === OUR_ACTION ? log : [])).join(''),
     outputs: ours.outputs,
   }
 }

@@ -12,6 +12,8 @@ import { shownLog } from '../support/shape.js'
 import { startStreamingClients, type StreamingClients } from '../support/streaming-clients.js'
 
 const [OLD, NEW] = LATEST
+/** The upgrade from it to `OLD` makes authentication stricter. */
+const EARLY_PATCH = '3.5.16'
 const TIMEOUT_MS = 20 * 60_000
 
 type Inputs = Readonly<Record<string, string>>
@@ -186,8 +188,8 @@ describe.for([
 test('the first stage of an adopted cluster restarts a follower, and its approval survives an election', async ({
   skip,
 }) => {
-  skip(missingIn(await e2eLab(), [OLDEST, OLD]).length > 0)
-  const cluster = await adoptedCluster(3, OLDEST)
+  skip(missingIn(await e2eLab(), [EARLY_PATCH, OLD]).length > 0)
+  const cluster = await adoptedCluster(3, EARLY_PATCH)
   onTestFinished(() => cluster.leave())
   const [first = '', second = '', third = ''] = addressesOf(cluster)
   const stage = { version: OLD, 'stop-after': '1' }
@@ -198,7 +200,7 @@ test('the first stage of an adopted cluster restarts a follower, and its approva
 
   await leadFromLast([first, third, second], cluster.client)
   const deployed = await cluster.succeed('deploy', { ...stage, 'expect-plan': plan.outputs['plan-digest']! })
-  expect(await versionsOf(cluster)).toEqual([OLDEST, OLD, OLDEST])
+  expect(await versionsOf(cluster)).toEqual([EARLY_PATCH, OLD, EARLY_PATCH])
   expect(shownLog(deployed)).not.toMatch(/could not check|cannot check/)
 
   const paused = await cluster.succeed('plan', stage)
