@@ -3,6 +3,20 @@ exports.id = 255;
 exports.ids = [255];
 exports.modules = {
 
+/***/ 89710:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B: function() { return /* binding */ memoize; }
+/* harmony export */ });
+const memoize = (compute) => {
+	const cache = new Map();
+	return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key);
+};
+
+
+/***/ }),
+
 /***/ 5654:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -8464,6 +8478,8 @@ var users = __webpack_require__(46501);
 var api_users = __webpack_require__(70333);
 // EXTERNAL MODULE: ./src/host/users.ts
 var host_users = __webpack_require__(52950);
+// EXTERNAL MODULE: ./src/cluster/memoize.ts
+var memoize = __webpack_require__(89710);
 // EXTERNAL MODULE: ./src/ssh/forward.ts
 var forward = __webpack_require__(5587);
 // EXTERNAL MODULE: ./src/observe/gateway.ts
@@ -8471,6 +8487,7 @@ var gateway = __webpack_require__(59594);
 // EXTERNAL MODULE: ./src/observe/user-calls.ts
 var user_calls = __webpack_require__(66893);
 ;// CONCATENATED MODULE: ./src/observe/logins.ts
+
 
 
 
@@ -8511,27 +8528,27 @@ const accessProblem = ({ action, isAllowed }, error) => {
 		return `cannot ${action}: ${error}`;
 	return (0,answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${action}: ${error}`;
 };
-const testLogins = async (target, credentials, caPem, progress = {}) => {
+const testLogins = async (target, credentials, tlsOf, progress = {}) => {
 	const all = credentials.map(({ user }) => user);
 	const users = credentials.map((credential) => ({
 		...credential,
 		checks: accessChecksFor(credential.user, all),
 	}));
-	const problems = await testOverGrpc(target, users, caPem, progress).catch((error) => [
+	const problems = await testOverGrpc(target, users, tlsOf, progress).catch((error) => [
 		(0,src_failure/* errorClause */.Y7)(error),
 	]);
 	if (problems.length > 0)
 		return { problems };
-	const results = await testOverGateway(target, users, caPem, progress);
+	const results = await testOverGateway(target, users, tlsOf, progress);
 	progress.activity?.clear(target.member.name);
 	return results;
 };
-const tlsWith = (ca, pair) => ({
-	ca,
-	...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }),
-});
+const tlsOfPairs = (caPems) => {
+	const ca = [...new Set(caPems.map((pem) => pem.trim()))].join('\n');
+	return (0,memoize/* memoize */.B)((pair) => ({ ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) }));
+};
 const LABEL = 'test the logins';
-const testOverGrpc = async (target, users, ca, { activity, debug }) => {
+const testOverGrpc = async (target, users, tlsOf, { activity, debug }) => {
 	const calls = users.flatMap(({ user, password, pair, checks }) => checks.map(({ keys }) => ({
 		...(keys ? api_users/* AUTH */.J$.testPermissions(keys) : api_users/* AUTH */.J$.listUsers()),
 		...(password ? { login: { user: user.name, password } } : { pair }),
@@ -8540,7 +8557,7 @@ const testOverGrpc = async (target, users, ca, { activity, debug }) => {
 	})));
 	const tlsFor = (call) => {
 		const { pair } = users.find(({ user }) => user.name === call.user);
-		return pair && tlsWith(ca, pair);
+		return pair && tlsOf(pair);
 	};
 	const run = (0,user_calls/* callRunnerOn */.U)(target, LABEL, { tlsFor, activity, debug });
 	// These calls go through raft, so the member has applied the changes before any user is tested.
@@ -8572,7 +8589,7 @@ const toGatewayRequest = ({ keys }) => {
 		{ success, failure: keys.deletes.map((key) => ({ request_delete_range: range(key) })) },
 	];
 };
-const testOverGateway = async ({ member, site }, users, ca, { activity }) => {
+const testOverGateway = async ({ member, site }, users, tlsOf, { activity }) => {
 	const problems = [];
 	let servesWithoutLogin = false;
 	for (const [done, { user, password, pair, checks }] of users.entries()) {
@@ -8580,7 +8597,7 @@ const testOverGateway = async ({ member, site }, users, ca, { activity }) => {
 			continue;
 		activity?.set(`${member.name}: ${LABEL} at the JSON gateway, ${done} of ${users.length} users`, member.name);
 		const { address, clientUrl } = member;
-		const agent = (0,forward/* forwardedAgent */.cH)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl), clientUrl.startsWith('https:') ? tlsWith(ca, pair) : undefined);
+		const agent = (0,forward/* forwardedAgent */.cH)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl), clientUrl.startsWith('https:') ? tlsOf(pair) : undefined);
 		const post = (0,gateway/* gatewayPost */.pZ)(agent, clientUrl, undefined, { user: user.name, password });
 		try {
 			for (const check of checks) {
@@ -8732,11 +8749,14 @@ const rollBackUnverifiedAuthentication = async (items, context) => {
 const SERVES_WITHOUT_LOGIN = "its JSON gateway serves a client that has not logged in, because the name (CN) in the member's certificate is a user (docs/authentication.md)";
 const requireLogins = async (hosts, context) => {
 	const { credentials, desired, observed, signal } = context;
-	const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join('\n');
+	const tlsOf = tlsOfPairs([
+		desired.certificates.caPem,
+		...observed.hosts.map(({ files }) => files.ca?.text ?? ''),
+	]);
 	const results = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
 		let tries = 0;
 		// A second attempt covers a leader election.
-		const result = await (0,poll/* pollUntil */.g)(() => testLogins({ member, site }, credentials, caPem, context), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
+		const result = await (0,poll/* pollUntil */.g)(() => testLogins({ member, site }, credentials, tlsOf, context), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
 		return { name: member.name, ...result };
 	}));
 	signal.throwIfAborted();
@@ -9246,9 +9266,9 @@ const createFileProvider = (run) => {
 	const { desired } = run;
 	return {
 		// In shared mode every member asks for the same certificate.
-		certificateFor: memoize((member) => (desired.certificates.mode === 'shared' ? '' : member.name), (member) => certificateFor(run, member)),
-		issue: memoize((member, request) => JSON.stringify([member.name, request]), (member, request) => (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request })),
-		archiveFor: memoize((machine, version) => `${machine} ${version}`, (machine, version) => archiveFor(run, machine, version)),
+		certificateFor: file_provider_memoize((member) => (desired.certificates.mode === 'shared' ? '' : member.name), (member) => certificateFor(run, member)),
+		issue: file_provider_memoize((member, request) => JSON.stringify([member.name, request]), (member, request) => (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request })),
+		archiveFor: file_provider_memoize((machine, version) => `${machine} ${version}`, (machine, version) => archiveFor(run, machine, version)),
 		createScratchKeyPair: async () => {
 			// etcd takes the user from a client's certificate. If authentication is on, the user root exists and
 			// may read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this one.
@@ -9257,7 +9277,7 @@ const createFileProvider = (run) => {
 		},
 	};
 };
-const memoize = (nameOf, make) => {
+const file_provider_memoize = (nameOf, make) => {
 	const made = new Map();
 	return (...key) => {
 		const name = nameOf(...key);
@@ -13673,4 +13693,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cded521e61f8085af7a145161b5fa5d972e0b111e5b56a1fca69203d01a54252') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '84268ef68a4cb7efc08d4f0fdfbed849af4c193dc082c34c1f160e1c44843470') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1060,4 +1060,4 @@ function getExecOutput(commandLine, args, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cded521e61f8085af7a145161b5fa5d972e0b111e5b56a1fca69203d01a54252') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '84268ef68a4cb7efc08d4f0fdfbed849af4c193dc082c34c1f160e1c44843470') throw new Error('etcd-deploy was updated during this run; run it again');

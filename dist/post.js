@@ -4110,16 +4110,17 @@ const redactField = (field, data, redaction) => {
 };
 const makeSecretRegistry = () => {
 	const secrets = [];
-	let textRedactor = makeRedactor(secrets);
-	let nameRedactor = makeRedactor(secrets);
+	// A run can add hundreds of keys in a row, so each redactor is rebuilt only when it is next used.
+	let textRedactor;
+	let nameRedactor;
+	const longSecrets = () => secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES);
 	return {
 		add: (secret) => {
 			secrets.push(secret);
-			textRedactor = makeRedactor(secrets);
-			nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
+			textRedactor = nameRedactor = undefined;
 		},
-		redact: (shown) => textRedactor(shown),
-		redactName: (shown) => nameRedactor(shown),
+		redact: (shown) => (textRedactor ??= makeRedactor(secrets))(shown),
+		redactName: (shown) => (nameRedactor ??= makeRedactor(longSecrets()))(shown),
 	};
 };
 

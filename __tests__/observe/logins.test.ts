@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { DeclaredUser } from '../../src/cluster/auth/users.js'
-import { testLogins } from '../../src/observe/logins.js'
+import { testLogins, tlsOfPairs } from '../../src/observe/logins.js'
 import { localSession } from '../host/local-session.js'
 import { siteOf } from '../host/site.js'
 import { memberAt } from '../pki/members.js'
@@ -34,7 +34,7 @@ it.each([true, undefined])(
     )
     const site = siteOf({ ...localSession(), openTcp }, { binDir })
     const member = { ...memberAt('127.0.0.1'), clientUrl: 'http://127.0.0.1:2379' }
-    expect(await testLogins({ member, site }, [{ user, password: () => 'word' }], '')).toEqual({
+    expect(await testLogins({ member, site }, [{ user, password: () => 'word' }], tlsOfPairs([]))).toEqual({
       problems: [],
       servesWithoutLogin: lends,
     })

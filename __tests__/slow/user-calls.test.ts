@@ -5,7 +5,7 @@ import { type DeclaredUser, type Grant, permissionOf, roleOfUser } from '../../s
 import { ALL_KEYS } from '../../src/cluster/keys/keys.js'
 import { AUTH, parsePermissions } from '../../src/etcd/api/users.js'
 import type { Site } from '../../src/host/site.js'
-import { testLogins } from '../../src/observe/logins.js'
+import { testLogins, tlsOfPairs } from '../../src/observe/logins.js'
 import { callRunnerOn, type UserCall } from '../../src/observe/user-calls.js'
 import { queryAccounts } from '../../src/observe/users.js'
 import type { UserChange } from '../../src/plan/stages/users.js'
@@ -122,7 +122,7 @@ describe('many requests about users', () => {
       const user: DeclaredUser = { name, usesPassword: true, isRoot: false, grants: grantsOf(name) }
       return { user, password: () => PASSWORD }
     })
-    expect((await testLogins(etcd.target, credentials, '')).problems).toEqual([
+    expect((await testLogins(etcd.target, credentials, tlsOfPairs([]))).problems).toEqual([
       `${wide}, with its password, can write /${wide}/a/etcd-deploy-trial, which should be denied`,
       `${narrow}, with its password, cannot use its keys: etcdserver: permission denied`,
       expect.stringMatching(

@@ -6,6 +6,7 @@
 import { type Credential, type DeclaredUser, grantsAccess } from '../cluster/auth/users.js'
 import { type Bytes, prefixRange, showPrefix } from '../cluster/keys/keys.js'
 import { portOf } from '../cluster/member.js'
+import { memoize } from '../cluster/memoize.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { etcdctlError, toAnswer } from '../etcd/api/replies.js'
 import { AUTH, parseAuthStatus } from '../etcd/api/users.js'
@@ -73,12 +74,12 @@ export interface LoginResults {
 
 /**
  * Tests etcd-deploy's own login on a member, and then each user's login over gRPC. Users with a password are
- * also tested at the JSON gateway, whose certificate must be from a CA in `caPem`. Never rejects.
+ * also tested at the JSON gateway. Never rejects.
  */
 export const testLogins = async (
   target: MemberSite,
   credentials: readonly Credential[],
-  caPem: string,
+  tlsOf: TlsOfPair,
   progress: Progress = {},
 ): Promise<LoginResults> => {
   const all = credentials.map(({ user }) => user)
@@ -86,21 +87,27 @@ export const testLogins = async (
     ...credential,
     checks: accessChecksFor(credential.user, all),
   }))
-  const problems = await testOverGrpc(target, users, caPem, progress).catch((error: unknown) => [
+  const problems = await testOverGrpc(target, users, tlsOf, progress).catch((error: unknown) => [
     errorClause(error),
   ])
   if (problems.length > 0) return { problems }
-  const results = await testOverGateway(target, users, caPem, progress)
+  const results = await testOverGateway(target, users, tlsOf, progress)
   progress.activity?.clear(target.member.name)
   return results
 }
 
 type Progress = Pick<CallOptions, 'activity' | 'debug'>
 
-const tlsWith = (ca: string, pair: Credential['pair']): ForwardedTls => ({
-  ca,
-  ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }),
-})
+type TlsOfPair = (pair: Credential['pair']) => ForwardedTls
+
+/**
+ * Returns each user's TLS settings, which trust these CAs. All members share them, because parsing the PEM
+ * texts takes longer than the tests.
+ */
+export const tlsOfPairs = (caPems: readonly string[]): TlsOfPair => {
+  const ca = [...new Set(caPems.map((pem) => pem.trim()))].join('\n')
+  return memoize((pair) => ({ ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) }))
+}
 
 type UserChecks = Credential & { readonly checks: readonly AccessCheck[] }
 
@@ -110,7 +117,7 @@ const LABEL = 'test the logins'
 const testOverGrpc = async (
   target: MemberSite,
   users: readonly UserChecks[],
-  ca: string,
+  tlsOf: TlsOfPair,
   { activity, debug }: Progress,
 ): Promise<readonly string[]> => {
   const calls = users.flatMap(({ user, password, pair, checks }) =>
@@ -123,7 +130,7 @@ const testOverGrpc = async (
   )
   const tlsFor = (call: UserCall) => {
     const { pair } = users.find(({ user }) => user.name === call.user)!
-    return pair && tlsWith(ca, pair)
+    return pair && tlsOf(pair)
   }
   const run = callRunnerOn(target, LABEL, { tlsFor, activity, debug })
   // These calls go through raft, so the member has applied the changes before any user is tested.
@@ -164,7 +171,7 @@ const toGatewayRequest = ({ keys }: AccessCheck): readonly [string, object] => {
 const testOverGateway = async (
   { member, site }: MemberSite,
   users: readonly UserChecks[],
-  ca: string,
+  tlsOf: TlsOfPair,
   { activity }: Progress,
 ): Promise<LoginResults> => {
   const problems: string[] = []
@@ -180,7 +187,7 @@ const testOverGateway = async (
       site,
       address,
       portOf(clientUrl),
-      clientUrl.startsWith('https:') ? tlsWith(ca, pair) : undefined,
+      clientUrl.startsWith('https:') ? tlsOf(pair) : undefined,
     )
     const post = gatewayPost(agent, clientUrl, undefined, { user: user.name, password })
     try {

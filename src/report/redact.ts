@@ -134,15 +134,16 @@ export interface SecretRegistry extends Redaction {
 
 export const makeSecretRegistry = (): SecretRegistry => {
   const secrets: string[] = []
-  let textRedactor = makeRedactor(secrets)
-  let nameRedactor = makeRedactor(secrets)
+  // A run can add hundreds of keys in a row, so each redactor is rebuilt only when it is next used.
+  let textRedactor: ReturnType<typeof makeRedactor> | undefined
+  let nameRedactor: typeof textRedactor
+  const longSecrets = () => secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES)
   return {
     add: (secret) => {
       secrets.push(secret)
-      textRedactor = makeRedactor(secrets)
-      nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES))
+      textRedactor = nameRedactor = undefined
     },
-    redact: (shown) => textRedactor(shown),
-    redactName: (shown) => nameRedactor(shown),
+    redact: (shown) => (textRedactor ??= makeRedactor(secrets))(shown),
+    redactName: (shown) => (nameRedactor ??= makeRedactor(longSecrets()))(shown),
   }
 }

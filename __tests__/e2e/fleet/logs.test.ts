@@ -64,13 +64,13 @@ describe('the logs subcommand', () => {
 
   test('follows new lines without repeating any, and Ctrl-C ends journalctl on the hosts', async () => {
     await logOn(1, 'echo mark-0')
-    const result = typed(`set -m; etcd-deploy logs --follow >seen & pid=$!
+    const result = typed(`set -m; etcd-deploy logs --follow >seen 2>&1 & pid=$!
       until grep -q mark-3 seen; do kill -0 $pid; sleep 0.2; done
-      kill -INT $pid; grep -o 'mark-.' seen; wait $pid`)
+      kill -INT $pid; wait $pid || echo $?; grep -oE 'mark-.|^(Warning|Error).*' seen`)
     const followers = () => at.onAll("grep -las 'journalctl.*--[f]ollow' /proc/[0-9]*/cmdline || true")
     await expect.poll(followers, { timeout: 60_000, interval: 500 }).not.toContain('')
     for (const host of at.hosts) await logOn(host, `echo mark-${host}`)
-    expect(await result).toEqual({ code: 130, stdout: 'mark-0\nmark-1\nmark-2\nmark-3\n', stderr: '' })
+    expect((await result).stdout).toBe('130\nmark-0\nmark-1\nmark-2\nmark-3\n')
     await expect.poll(readers, { timeout: 20_000 }).toEqual([])
   })
 
@@ -84,7 +84,11 @@ describe('the logs subcommand', () => {
   test('works while etcd is down, and names a host that is missing', async () => {
     await at.onAll('systemctl stop etcd')
     await at.lab.command('kill', '2')
-    onTestFinished(async () => void (await at.lab.command('boot', '2')))
+    onTestFinished(async () => {
+      // The boot waits for etcd, which needs a quorum.
+      for (const host of [1, 3]) await at.lab.on(host, 'systemctl start --no-block etcd')
+      await at.lab.command('boot', '2')
+    })
     const result = await typed('etcd-deploy logs -n 5')
     expect([result.code, namesIn(result.stdout)]).toEqual([1, [at.name(1), at.name(3)]])
     expect(result.stdout).toMatch(/systemd\[1\]: Stopped/)

@@ -4,7 +4,7 @@ import { MAX_USERS } from '../../../src/inputs/users.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { runningCluster } from '../support/running-cluster.js'
-import { passed } from '../support/shape.js'
+import { succeeded } from '../support/shape.js'
 
 const usersWith = (last: string): string =>
   Array.from(
@@ -18,7 +18,7 @@ test('the largest number of users is deployed, changed and planned without a pro
   const go = async (more: Readonly<Record<string, string>>) => {
     const env = { ...cluster.options.env, RUNNER_DEBUG: '1' }
     const result = await run(await cluster.inputs(VERSION, { authentication: 'true', ...more }), { env })
-    passed(result)
+    succeeded(result)
     const commands = result.log.match(/: (?:read the users|change the users|test the logins) with /g) ?? []
     return { kind: result.outputs['plan-kind'], commands: commands.length }
   }

@@ -8,7 +8,7 @@ import { describeHost } from '../../host/run-script.js'
 import type { Site } from '../../host/site.js'
 import { endAuthTimer, runEtcdctlCalls, enableAuthWithTimer } from '../../host/users.js'
 import { ofMember } from '../../message.js'
-import { testLogins } from '../../observe/logins.js'
+import { testLogins, tlsOfPairs } from '../../observe/logins.js'
 import { type CallOptions, callRunnerOn, type UserCall } from '../../observe/user-calls.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import type { AuthenticationSwitch, UnprovenSwitch, UserChange } from '../../plan/stages/users.js'
@@ -197,15 +197,16 @@ const SERVES_WITHOUT_LOGIN =
 /** Tries all logins on these members. Throws Failure if one does not work as declared. */
 const requireLogins = async (hosts: readonly HostContext[], context: UsersContext): Promise<void> => {
   const { credentials, desired, observed, signal } = context
-  const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join(
-    '\n',
-  )
+  const tlsOf = tlsOfPairs([
+    desired.certificates.caPem,
+    ...observed.hosts.map(({ files }) => files.ca?.text ?? ''),
+  ])
   const results = await Promise.all(
     hosts.map(async ({ currentMember: member, site }) => {
       let tries = 0
       // A second attempt covers a leader election.
       const result = await pollUntil(
-        () => testLogins({ member, site }, credentials, caPem, context),
+        () => testLogins({ member, site }, credentials, tlsOf, context),
         ({ problems }) => problems.length === 0 || ++tries === 2,
         { timeoutMs: Infinity, everyMs: 1000, signal },
       )

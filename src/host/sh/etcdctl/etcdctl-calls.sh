@@ -11,9 +11,20 @@ shift 3
 . lib/etcdctl-batch.sh
 
 decoded() { printf '%s' "${1#=}" | base64 -d; }
+# Sets `$decoded_arguments` to references to variables that hold the call's arguments. Most are those of the
+# previous call, and decoding them again would take as long as etcdctl.
+decode_arguments() {
+  position=0 decoded_arguments=''
+  for argument in $encoded_arguments; do
+    position=$((position + 1))
+    eval "[ \"\${encoded_$position-}\" = \"\$argument\" ]" ||
+      eval "encoded_$position=\$argument decoded_$position=\$(decoded \"\$argument\")"
+    decoded_arguments="$decoded_arguments \"\$decoded_$position\""
+  done
+}
 # shellcheck disable=SC2154 # run_first_etcdctl sets $error_output
 run_call() (
-  for argument in $encoded_arguments; do set -- "$@" "$(decoded "$argument")"; done
+  eval "set -- \"\$@\" $decoded_arguments"
   [ "$stdin_kind" = '=' ] || set -- sh -c "$stdin_file_script" sh "$@"
   [ "$user" = '=' ] || set -- sh -c "$login_script" sh "$(decoded "$user")" always "$@"
   # The dot keeps command substitution from stripping trailing newlines.
@@ -21,4 +32,7 @@ run_call() (
   password=$(decoded "$input"; echo .)
   run_first_etcdctl "$timeout_seconds" $# "$@" || case $error_output in *"$(decoded "$ignored_error")"*) ;; *) exit 1 ;; esac
 )
-while read -r user stdin_kind ignored_error input encoded_arguments; do run_call "$@" || exit 0; done
+while read -r user stdin_kind ignored_error input encoded_arguments; do
+  decode_arguments
+  run_call "$@" || exit 0
+done
