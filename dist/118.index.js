@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '84268ef68a4cb7efc08d4f0fdfbed849af4c193dc082c34c1f160e1c44843470') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '79ce98008dc83b2e38eaf206eb5b366c2ce82e2988d925992d8f0916acdb61c3') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7,7 +7,8 @@
 
 enter_private "$1" || exit 0
 for release in v*-*; do
-  [ ! -L "$release" ] && is_release_intact "$release" || continue
+  [ ! -L "$release" ] || continue
+  is_release_intact "$release" || continue
   case $release in "v$2"-*)
     recorded=$(sed -n 's/^etcd \([0-9a-f]\{64\}\) .*/\1/p' "$release/.manifest")
     [ -z "$recorded" ] || case $(sha256 <"$release/etcd") in "$recorded"*) ;; *) continue ;; esac ;;
