@@ -15,6 +15,7 @@ decoded() { printf '%s' "${1#=}" | base64 -d; }
 # previous call, and decoding them again would take as long as etcdctl.
 decode_arguments() {
   position=0 decoded_arguments=''
+  # shellcheck disable=SC2034 # eval reads it
   for argument in $encoded_arguments; do
     position=$((position + 1))
     eval "[ \"\${encoded_$position-}\" = \"\$argument\" ]" ||
