@@ -13297,11 +13297,15 @@ const clientCounter = () => {
 	};
 };
 
+// EXTERNAL MODULE: ./src/host/key-sample.ts
+var key_sample = __webpack_require__(72204);
 // EXTERNAL MODULE: ./src/observe/offline-data.ts
 var offline_data = __webpack_require__(21356);
 // EXTERNAL MODULE: ./src/pki/authority.ts
 var pki_authority = __webpack_require__(3133);
 ;// CONCATENATED MODULE: ./src/run/restore/test-snapshot.ts
+
+
 
 
 
@@ -13346,9 +13350,17 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 			contents,
 			loginRefusal: loginResult && (0,answers/* authenticationRefusal */.dz)(loginResult.stderr),
 			outsiders: await Promise.all(probes),
-			...(await readClientsAndKeyLoss(situation, scratch)),
+			...(await readClientsAndKeyLoss(situation, await withCheapRanges(scratch, copy))),
 		};
 	});
+};
+const MANY_KEYS = 200_000;
+const withCheapRanges = async (scratch, { session, path }) => {
+	const { contents, keys } = scratch;
+	if (contents.keys <= MANY_KEYS)
+		return scratch;
+	const sample = await (0,key_sample/* sampleKeys */.nu)(session, contents.sizeBytes, path).catch(() => []);
+	return { ...scratch, keys: { ...keys, cheapRanges: (0,keys_ranges/* rangesFromSamples */.IY)([sample]) } };
 };
 const readClientsAndKeyLoss = async (situation, scratch) => {
 	const counter = clientCounter();
@@ -13693,4 +13705,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '79ce98008dc83b2e38eaf206eb5b366c2ce82e2988d925992d8f0916acdb61c3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '85c287e254b4712eb7f11d2f56726a19123c5b7202cc90446b0bc11099a14a58') throw new Error('etcd-deploy was updated during this run; run it again');

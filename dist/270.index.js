@@ -14258,10 +14258,10 @@ const parseKeySample = (stdout) => {
 		return kind === 'row' && key !== '' ? [key] : [];
 	});
 };
-const sampleKeys = async (site, dbSize) => {
+const sampleKeys = async (site, dbSize, path = (0,_data_js__WEBPACK_IMPORTED_MODULE_2__/* .databasePath */ .X6)({ dataDir: (0,_site_js__WEBPACK_IMPORTED_MODULE_5__/* .siteDataDir */ .H1)(site) })) => {
 	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(site, {
 		label: 'read a sample of the keys',
-		...keySampleCommand((0,_data_js__WEBPACK_IMPORTED_MODULE_2__/* .databasePath */ .X6)({ dataDir: (0,_site_js__WEBPACK_IMPORTED_MODULE_5__/* .siteDataDir */ .H1)(site) }), dbSize),
+		...keySampleCommand(path, dbSize),
 		maxBytes: dbSize,
 	});
 	return parseKeySample(stdout);
@@ -45863,4 +45863,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '79ce98008dc83b2e38eaf206eb5b366c2ce82e2988d925992d8f0916acdb61c3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '85c287e254b4712eb7f11d2f56726a19123c5b7202cc90446b0bc11099a14a58') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -29,11 +29,15 @@ export const parseKeySample = (stdout: string): readonly Bytes[] => {
   })
 }
 
-/** Samples the database of the member on a host. Throws Failure. */
-export const sampleKeys = async (site: Site, dbSize: number): Promise<readonly Bytes[]> => {
+/** Samples a database on a host, by default the member's. Throws Failure. */
+export const sampleKeys = async (
+  site: Site,
+  dbSize: number,
+  path = databasePath({ dataDir: siteDataDir(site) }),
+): Promise<readonly Bytes[]> => {
   const { stdout } = await runScript(site, {
     label: 'read a sample of the keys',
-    ...keySampleCommand(databasePath({ dataDir: siteDataDir(site) }), dbSize),
+    ...keySampleCommand(path, dbSize),
     maxBytes: dbSize,
   })
   return parseKeySample(stdout)

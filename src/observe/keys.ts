@@ -41,7 +41,7 @@ export interface KeyStore {
   readonly isSerializable: boolean
   /** The maximum number of ranges in one request. */
   readonly maxRanges: number
-  /** For a cluster that serves clients: a scan never asks for more than one of these in a range. */
+  /** A scan splits its ranges at these, because etcd counts all keys of a range for every page. */
   readonly cheapRanges?: readonly KeyRange[]
 }
 

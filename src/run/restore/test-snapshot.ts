@@ -7,9 +7,11 @@ import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
 import { clientCounter } from '../../cluster/keys/clients.js'
 import { lossLines, type StoredKey } from '../../cluster/keys/keys.js'
+import { rangesFromSamples } from '../../cluster/keys/ranges.js'
 import { authenticationRefusal } from '../../cluster/status/answers.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { errorClause } from '../../failure.js'
+import { sampleKeys } from '../../host/key-sample.js'
 import type { Site } from '../../host/site.js'
 import { countRestoreLoss, type LossOptions, scanForClients } from '../../observe/compare-keys.js'
 import { idIfReachable } from '../../observe/offline-data.js'
@@ -81,10 +83,24 @@ export const testSnapshotBeforeRestore = async (
         contents,
         loginRefusal: loginResult && authenticationRefusal(loginResult.stderr),
         outsiders: await Promise.all(probes),
-        ...(await readClientsAndKeyLoss(situation, scratch)),
+        ...(await readClientsAndKeyLoss(situation, await withCheapRanges(scratch, copy))),
       }
     },
   )
+}
+
+/** Above this, counting the remaining keys for every page costs etcd more than a sample of the file. */
+const MANY_KEYS = 200_000
+
+/** Keeps the time for a scan linear in the number of keys. Without a sample, the scan is only slower. */
+const withCheapRanges = async (
+  scratch: SnapshotServer,
+  { session, path }: SnapshotCopy,
+): Promise<SnapshotServer> => {
+  const { contents, keys } = scratch
+  if (contents.keys <= MANY_KEYS) return scratch
+  const sample = await sampleKeys(session, contents.sizeBytes, path).catch(() => [])
+  return { ...scratch, keys: { ...keys, cheapRanges: rangesFromSamples([sample]) } }
 }
 
 /**
