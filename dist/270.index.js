@@ -34545,16 +34545,16 @@ const gateItems = (plan, { roll, health }) => {
 	const { soakMs, maxWriteGapMs } = roll;
 	const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`;
 	const limit = maxWriteGapMs === undefined
-		? 'no max-write-gap'
-		: `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`;
+		? ''
+		: `; a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`;
 	const ifStarting = health.isTimeoutOmitted ? ', longer if it is still starting' : '';
 	const hooks = [
 		...(0,findings/* when */.z)(roll.beforeMember !== '', 'before-member'),
 		...(0,findings/* when */.z)(roll.afterMember !== '', 'after-member'),
 	];
 	const clauses = [
-		...(0,findings/* when */.z)(hasStage(plan, ...outlook/* WITH_SOAK */._4, ...outlook/* RENEWALS */.iu), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}; ${limit}`),
-		...(0,findings/* when */.z)(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+		...(0,findings/* when */.z)(hasStage(plan, ...outlook/* WITH_SOAK */._4, ...outlook/* RENEWALS */.iu), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}${limit}`),
+		...(0,findings/* when */.z)(hasStage(plan, ...WITH_HOOKS) && hooks.length > 0, `hooks: ${hooks.join(' and ')}`),
 	];
 	// The plan digest omits these settings, so the job that applies the plan may have other values.
 	return overviewItem('Gates (not in the digest)', clauses);
@@ -35317,7 +35317,7 @@ const describeChosenSnapshot = (snapshot, now) => {
 	const { path, member, size, sha256, time, clusterId } = snapshot;
 	const version = snapshot.release || snapshot.minor;
 	return [
-		`${path} on ${member || 'this machine'}: ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
+		`${path} on ${member || 'this machine'}: ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .shortSize */ .Q$)(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
 		snapshot.isOldData
 			? `Data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} at revision ${snapshot.revision}, kept since ${time}, ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)((0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__/* .ageAt */ .h_)(snapshot, now))} ago`
 			: time === ''
@@ -45863,4 +45863,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '85c287e254b4712eb7f11d2f56726a19123c5b7202cc90446b0bc11099a14a58') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e519077e88dc13912c85bb6c52f3fecfe574135f2a546f188e0d6761f6d5bf97') throw new Error('etcd-deploy was updated during this run; run it again');

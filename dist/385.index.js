@@ -2593,7 +2593,7 @@ const recordBootstrap = async ({ clustersFile, cluster }, ci) => {
 			const file = (0,_init_repository_js__WEBPACK_IMPORTED_MODULE_6__/* .readConfig */ .Xg)(path);
 			(0,_init_files_js__WEBPACK_IMPORTED_MODULE_5__/* .writeNewFiles */ .zn)([], { ...file, text: (0,_init_add_cluster_js__WEBPACK_IMPORTED_MODULE_4__/* .setClusterInput */ .v)(file, cluster.name, 'cluster-state', 'existing') });
 		});
-		ci.info(`Set cluster-state: existing for ${cluster.name} in ${path}, ${purpose}. Commit this change.`);
+		ci.info(`Added cluster-state: existing to ${cluster.name} in ${path}, ${purpose}. Commit this change.`);
 	}
 	catch (error) {
 		ci.warning(`add "cluster-state: existing" to ${cluster.name} in ${path}, ${purpose}; the file could not be updated: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorClause */ .Y7)(error)}`);
@@ -2624,4 +2624,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '85c287e254b4712eb7f11d2f56726a19123c5b7202cc90446b0bc11099a14a58') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e519077e88dc13912c85bb6c52f3fecfe574135f2a546f188e0d6761f6d5bf97') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12525,4 +12525,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '85c287e254b4712eb7f11d2f56726a19123c5b7202cc90446b0bc11099a14a58') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e519077e88dc13912c85bb6c52f3fecfe574135f2a546f188e0d6761f6d5bf97') throw new Error('etcd-deploy was updated during this run; run it again');

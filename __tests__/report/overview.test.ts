@@ -146,7 +146,7 @@ describe('the overview of a plan', () => {
 
   it('reports a disabled soak and missing hooks', () => {
     const asked = { ...w.desired, roll: { ...w.desired.roll, soakMs: 0 } }
-    expect(answersOf(rollPlan, asked)[GATES]).toMatch(/with no soak; no max-write-gap; no hooks$/)
+    expect(answersOf(rollPlan, asked)[GATES]).toMatch(/with no soak$/)
   })
 
   it.each(['none', 'bootstrap', 'backup'] as const)(

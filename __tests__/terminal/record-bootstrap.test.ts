@@ -47,7 +47,7 @@ describe('recording a bootstrap in the cluster file', () => {
     await file.record()
     expect([file.text(), readdirSync(file.home)]).toEqual([after, ['etcd-clusters.yml']])
     expect(file.lines).toEqual([
-      'Set cluster-state: existing for a in FILE, so that no deploy replaces lost data with an empty cluster. Commit this change.',
+      'Added cluster-state: existing to a in FILE, so that no deploy replaces lost data with an empty cluster. Commit this change.',
     ])
   })
 

@@ -179,8 +179,8 @@ const gateItems = (plan: ShownReadyPlan, { roll, health }: PlanContext): readonl
   const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`
   const limit =
     maxWriteGapMs === undefined
-      ? 'no max-write-gap'
-      : `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`
+      ? ''
+      : `; a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`
   const ifStarting = health.isTimeoutOmitted ? ', longer if it is still starting' : ''
   const hooks = [
     ...when(roll.beforeMember !== '', 'before-member'),
@@ -189,9 +189,9 @@ const gateItems = (plan: ShownReadyPlan, { roll, health }: PlanContext): readonl
   const clauses = [
     ...when(
       hasStage(plan, ...WITH_SOAK, ...RENEWALS),
-      `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}; ${limit}`,
+      `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}${limit}`,
     ),
-    ...when(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+    ...when(hasStage(plan, ...WITH_HOOKS) && hooks.length > 0, `hooks: ${hooks.join(' and ')}`),
   ]
   // The plan digest omits these settings, so the job that applies the plan may have other values.
   return overviewItem('Gates (not in the digest)', clauses)

@@ -4,7 +4,7 @@ import type { OldData } from '../cluster/data/old-data.js'
 import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/data/snapshots.js'
 import { groupBy } from '../cluster/group-by.js'
 import { clusterNamed } from '../cluster/observed.js'
-import { inMebibytes, shortSize } from '../cluster/sizes.js'
+import { shortSize } from '../cluster/sizes.js'
 import { count, visibleLine } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { alignedColumns } from './columns.js'
@@ -85,7 +85,7 @@ export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): r
   const { path, member, size, sha256, time, clusterId } = snapshot
   const version = snapshot.release || snapshot.minor
   return [
-    `${path} on ${member || 'this machine'}: ${inMebibytes(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
+    `${path} on ${member || 'this machine'}: ${shortSize(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
     snapshot.isOldData
       ? `Data of ${clusterNamed(clusterId)} at revision ${snapshot.revision}, kept since ${time}, ${formatAge(ageAt(snapshot, now))} ago`
       : time === ''

@@ -29,7 +29,7 @@ export const recordBootstrap = async (
       const file = readConfig(path)
       writeNewFiles([], { ...file, text: setClusterInput(file, cluster.name, 'cluster-state', 'existing') })
     })
-    ci.info(`Set cluster-state: existing for ${cluster.name} in ${path}, ${purpose}. Commit this change.`)
+    ci.info(`Added cluster-state: existing to ${cluster.name} in ${path}, ${purpose}. Commit this change.`)
   } catch (error) {
     ci.warning(
       `add "cluster-state: existing" to ${cluster.name} in ${path}, ${purpose}; the file could not be updated: ${errorClause(error)}`,

@@ -50,7 +50,7 @@ beforeAll(async () => {
   await resetHosts(lab, [1, 2, 3])
   const { exitCode, log } = await all('deploy --yes')
   expect(exitCode, log).toBe(0)
-  expect(log.match(/Set cluster-state: existing for \w/g), log).toHaveLength(3)
+  expect(log.match(/Added cluster-state: existing to \w/g), log).toHaveLength(3)
   expect(log.match(/^== \w \(wave.*/gm)?.map((title) => title.slice(3))).toEqual(
     ['plan', 'deploy'].flatMap((word) =>
       ['a (wave 1)', 'b (wave 1)', 'c (wave 2)'].map((one) => `${one}: ${word}`),
