@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e519077e88dc13912c85bb6c52f3fecfe574135f2a546f188e0d6761f6d5bf97') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3374,8 +3374,8 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 /* harmony export */   xU: function() { return /* binding */ limitRollout; },
 /* harmony export */   yM: function() { return /* binding */ withEffectiveStopAfter; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
@@ -3426,21 +3426,21 @@ const limitRollout = (desired, observed, wanted, later) => {
 };
 const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
-const needsChange = ({ release }, change) => {
+const countMissingFlags = ({ args }, { host }) => {
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .currentFlags */ .T7)(host);
+	return args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, name) !== value).length;
+};
+const needsChange = ({ release, etcd }, change) => {
 	const { restartCauses, version, down } = change;
 	if (restartCauses.has('release'))
-		return down || version !== release.version;
+		return down || version !== release.version || countMissingFlags(etcd, change) > 0;
 	return restartCauses.has('unit') || (restartCauses.size > 0 && !isStopped(change));
 };
 const inRolloutOrder = ({ release, etcd }, pending, spared) => {
-	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
-	const missingFlags = ({ host }) => {
-		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .currentFlags */ .T7)(host);
-		return etcd.args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)(settings, name) !== value).length;
-	};
+	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
 		Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
-		missingFlags(a) - missingFlags(b) ||
+		countMissingFlags(etcd, a) - countMissingFlags(etcd, b) ||
 		Number(b.down) - Number(a.down) ||
 		Number(a.member.name === spared) - Number(b.member.name === spared));
 };
@@ -3467,14 +3467,14 @@ const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE
 	next: 'deploy the version that it ran before, without stop-after, then repeat the stages',
 });
 const heldOnNewerVersionWarnings = ({ release }, held) => {
-	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], release.version));
+	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isDowngrade */ .qk)([version], release.version));
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
 	`stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
 		.filter(({ version }) => version !== '')
-		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(version, desired.release.version));
+		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(version, desired.release.version));
 	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngradeEnabled */ .tc)(observed)
 		? differences.some((difference) => difference !== 0)
 		: differences.length > 0 && differences.every((difference) => difference > 0);
@@ -3494,10 +3494,10 @@ const changesAuthToken = (desired, { member, host, restartCauses, adoptedDropIn 
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
 	if (!restartCauses.has('unit') || running === undefined)
 		return false;
-	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)(running, 'auth-token');
+	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(running, 'auth-token');
 	const requested = adoptedDropIn
-		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
-		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
+		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
+		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
 	return (requested ?? 'simple') !== (present ?? 'simple');
 };
 const cannotPauseFinding = (change) => ({
@@ -16722,4 +16722,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e519077e88dc13912c85bb6c52f3fecfe574135f2a546f188e0d6761f6d5bf97') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -92,9 +92,9 @@ describe('a staged upgrade whose first member has crashed', () => {
     }
     const journals = [[BOOTSTRAP, UPGRADE, CRASH]]
     expect(findingsOf(await planWith(journals, observed))).toMatchObject([
-      { kind: 'crashed-since-change', advice: { set: { 'stop-after': '1' }, isFirst: true } },
+      { kind: 'crashed-since-change', advice: { set: { 'stop-after': '0' }, isFirst: true } },
     ])
-    expect(readyOf(await planWith(journals, observed, { stopAfter: 1 })).remaining).toEqual([second, third])
+    expect(readyOf(await planWith(journals, observed, { stopAfter: 0 })).remaining).toEqual([second, third])
   })
 
   it('can be rolled back by a run that also removes the crashed member', async () => {

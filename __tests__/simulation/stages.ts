@@ -9,7 +9,8 @@ import type { Scenario, StopAfter } from './scenario.js'
 /** Returns the facts of a member's change that `limitRollout` reads. */
 const changeOf = (cluster: Cluster, host: Host): MemberChange => {
   const { name, files, staged, process } = host
-  const part = files !== staged ? 'release' : process?.build !== staged ? 'process' : undefined
+  const changed = files.version === staged.version ? 'unit' : 'release'
+  const part = files !== staged ? changed : process?.build !== staged ? 'process' : undefined
   return {
     member: { name },
     host: { service: { activeState: process ? 'active' : 'failed' } },

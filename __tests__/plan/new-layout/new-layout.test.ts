@@ -329,7 +329,9 @@ describe("a new layout for members that have this action's unit", () => {
   it('advises a rollback, not a restart, if it is half done and a staged setting has crashed', () => {
     const previous = { ...renamed, release: release(RUNS) }
     const staged = { ...previous, etcd: { ...renamed.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } }
-    const hosts = [deployedWith(staged, w.runningHost)(one), hasOldName(two), hasOldName(three)]
+    const first = deployedWith(staged, w.runningHost)(one)
+    const binaries = { ...first.binaries, etcd: { sha256: 'aa', version: RUNS } }
+    const hosts = [{ ...first, binaries }, hasOldName(two), hasOldName(three)]
     const observed: Observed = {
       ...withMembers(w.members, hosts),
       settingsHistories: [{ member: one.name, version: RUNS, state: 'staged', crashes: 1 }],

@@ -77,13 +77,20 @@ const namesOf = (changes: readonly MemberChange[]): readonly string[] =>
 
 const isStopped = ({ host }: MemberChange): boolean => host.service.activeState !== 'active'
 
+const countMissingFlags = ({ args }: TargetState['etcd'], { host }: MemberChange): number => {
+  const settings = currentFlags(host)
+  return args.filter(({ name, value }) => lastFlag(settings, name) !== value).length
+}
+
 /**
  * A stopped member with the requested files has the change, and only needs a start. So does a member that
- * runs the requested release, but would start another one: no limit holds that repair back.
+ * runs the requested release, but would start another one: no limit holds that repair back, unless it would
+ * also bring new flags.
  */
-const needsChange = ({ release }: TargetState, change: MemberChange): boolean => {
+const needsChange = ({ release, etcd }: TargetState, change: MemberChange): boolean => {
   const { restartCauses, version, down } = change
-  if (restartCauses.has('release')) return down || version !== release.version
+  if (restartCauses.has('release'))
+    return down || version !== release.version || countMissingFlags(etcd, change) > 0
   return restartCauses.has('unit') || (restartCauses.size > 0 && !isStopped(change))
 }
 
@@ -102,15 +109,11 @@ const inRolloutOrder = (
 ): readonly MemberChange[] => {
   const distance = ({ version }: MemberChange): number =>
     version === release.version ? 0 : minorOf(version) === minorOf(release.version) ? 1 : 2
-  const missingFlags = ({ host }: MemberChange): number => {
-    const settings = currentFlags(host)
-    return etcd.args.filter(({ name, value }) => lastFlag(settings, name) !== value).length
-  }
   return pending.toSorted(
     (a, b) =>
       distance(a) - distance(b) ||
       Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
-      missingFlags(a) - missingFlags(b) ||
+      countMissingFlags(etcd, a) - countMissingFlags(etcd, b) ||
       Number(b.down) - Number(a.down) ||
       Number(a.member.name === spared) - Number(b.member.name === spared),
   )
