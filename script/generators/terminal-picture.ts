@@ -79,7 +79,8 @@ const terminalPicture = (scenes: readonly Scene[]): string => {
   ].join('\n')
 }
 
-const PLAN_STEPS = /^== Plan|^ {2}(?:Version|Cluster now|To go back|Restarts|Quorum|\d\. |(?: {3})?[-+~] ).*(?:\n {4,}[^-+\s].*)*/
+const PLAN_STEPS =
+  /^== Plan|^ {2}(?:Version|Cluster now|To go back|Restarts|Quorum|\d\. |(?: {3})?[-+~] ).*(?:\n {4,}(?:->|[^-+\s]).*)*/
 const QUESTION = /^Plan for[^]*?\[y\/N\]/
 const RESTARTS = /^\S+: stopped at[^]*?\)(?:;[^]*?\d\sm?s$)?/
 
