@@ -32,6 +32,8 @@ const VARIABLE: readonly (readonly [RegExp, string])[] = [
   // These lines appear in CI only if the machine is slow.
   [/^The write gap was not measured for .* congested\n/gm, ''],
   [/^.*(?: so far\)|\.tar\.gz: [\d.]+ of .*)\n/gm, ''],
+  // On a busy machine, a check can measure only an upper bound of the latencies.
+  [/^Upper bound \(<\) .*\n(?: +.*\n)*|(?<= )<(?=\d)/gm, ''],
   [/http:\/\/[\w.:]+/g, 'http://SERVER'],
   [/\b[0-9a-f]{64}\b/g, 'DIGEST'],
   [/\b(?=\d*[a-f]|\d{13})[0-9a-f]{13,16}\b/g, 'ID'],
