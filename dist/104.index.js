@@ -40411,10 +40411,10 @@ function assertFloat32(arg) {
 /***/ (function(__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) {
 
 "use strict";
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: function() { return /* binding */ bech32; },
-/* harmony export */   _H: function() { return /* binding */ base64nopad; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+I: function() { return /* binding */ bech32; },
+_H: function() { return /* binding */ base64nopad; }
+});
 /* unused harmony exports base16, base32, base32nopad, base32hex, base32hexnopad, base32crockford, base64, base64url, base64urlnopad, base36, base58, base58flickr, base58xrp, base58xmr, createBase58check, base58check, bech32m, ascii, utf8, __TESTS, hex */
 /*! scure-base - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 // Freeze the result of a thunk. `/* @__PURE__ */ freeze(() => expr)` keeps the whole
@@ -41362,4 +41362,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

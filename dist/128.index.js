@@ -6,9 +6,9 @@ exports.modules = {
 /***/ 57128:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ ProxyAgent; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+k: function() { return /* binding */ ProxyAgent; }
+});
 class ProxyAgent {
 	constructor() {
 		throw new Error('undici is not in this bundle');
@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

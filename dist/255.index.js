@@ -6,9 +6,9 @@ exports.modules = {
 /***/ 89710:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ memoize; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ memoize; }
+});
 const memoize = (compute) => {
 	const cache = new Map();
 	return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key);
@@ -20,15 +20,15 @@ const memoize = (compute) => {
 /***/ 5654:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   W: function() { return /* binding */ queryClusterId; },
-/* harmony export */   m: function() { return /* binding */ readClusterId; }
-/* harmony export */ });
-/* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
-/* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
-/* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
+__webpack_require__.d(__webpack_exports__, {
+W: function() { return /* binding */ queryClusterId; },
+m: function() { return /* binding */ readClusterId; }
+});
+var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
+var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
+var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
 
 
 
@@ -54,15 +54,15 @@ const readClusterId = async (site, { clientUrl }) => {
 /***/ 9731:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   x: function() { return /* binding */ createCa; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _authority_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3133);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+__webpack_require__.d(__webpack_exports__, {
+x: function() { return /* binding */ createCa; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _authority_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3133);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+var _issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
 
 
 
@@ -109,31 +109,18 @@ __webpack_require__.d(__webpack_exports__, {
   showBackupPlan: function() { return /* reexport */ showBackupPlan; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var cluster_paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var cluster_sizes = __webpack_require__(49024);
-// EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
 var parse_unit = __webpack_require__(75341);
-// EXTERNAL MODULE: ./src/host/files.ts
 var files = __webpack_require__(73285);
-// EXTERNAL MODULE: ./src/host/release.ts + 1 modules
 var host_release = __webpack_require__(87790);
-// EXTERNAL MODULE: ./src/host/temporary.ts
 var temporary = __webpack_require__(69097);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var releases_release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
 var staged_settings = __webpack_require__(21745);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/apply/release-on-host.ts
 
@@ -232,19 +219,12 @@ const installRelease = async (context, host) => {
 	await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
 };
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/cluster/status/divergence.ts
 var divergence = __webpack_require__(78663);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/roll/phase.ts
 var phase = __webpack_require__(1963);
 ;// CONCATENATED MODULE: ./src/engine/driver.ts
 // The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports
@@ -510,7 +490,6 @@ const CLUSTER_CHECKS = {
 	'cluster version': checkClusterVersion,
 };
 
-// EXTERNAL MODULE: ./src/cluster/roll/turn.ts
 var roll_turn = __webpack_require__(61077);
 ;// CONCATENATED MODULE: ./src/engine/crash-watch.ts
 class CrashWatch {
@@ -968,9 +947,7 @@ const causeFacts = (cause) => {
 	return { why, state, ...thenRunAgain(step) };
 };
 
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/engine/crash-gate.ts
 // Stops a rollout if a member has crashed since its turn (its part of the rollout). The other health checks
@@ -1006,15 +983,10 @@ const requireNoCrash = (engine, turn) => {
 		throw rolloutFailure(engine, stop);
 };
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/cluster/status/client-port.ts
 var client_port = __webpack_require__(84220);
-// EXTERNAL MODULE: ./src/health/evaluate.ts + 20 modules
 var evaluate = __webpack_require__(60155);
 ;// CONCATENATED MODULE: ./src/engine/regressions.ts
 
@@ -1097,7 +1069,6 @@ const requireConnectedPeers = async (engine, member, others, deadline = Infinity
 	}
 };
 
-// EXTERNAL MODULE: ./src/etcd/exit-reason.ts
 var exit_reason = __webpack_require__(6193);
 ;// CONCATENATED MODULE: ./src/engine/wait.ts
 // Polls the cluster until a health check passes, retries calls, and explains why a member is unhealthy.
@@ -1904,7 +1875,6 @@ const finishEarlierSoak = async (engine, member) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
 ;// CONCATENATED MODULE: ./src/engine/outdated-membership.ts
 
@@ -2442,15 +2412,10 @@ const defragmentEngine = defineEngine(async (engine) => {
 	return successResult(engine);
 });
 
-// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
 var moved_members = __webpack_require__(65644);
-// EXTERNAL MODULE: ./src/plan/state/unfinished-turns.ts
 var unfinished_turns = __webpack_require__(57341);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/run-script.ts
 var run_script = __webpack_require__(15687);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/dependents.ts
 
@@ -2476,7 +2441,6 @@ const forgetDependents = async (site) => {
 	await (0,run_script/* runScript */.j3)(site, { label, script: scripts.sh['forget-dependents'], args, timeoutMs: 30_000 });
 };
 
-// EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
 var dependents = __webpack_require__(13817);
 ;// CONCATENATED MODULE: ./src/apply/dependents.ts
 
@@ -2550,29 +2514,17 @@ const resumeDependentsAfterStages = async (stages, context) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/plan/checks/links.ts
 var links = __webpack_require__(19180);
-// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
 var outdated_list = __webpack_require__(45612);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/recovery/start-at-new-address.ts
 var start_at_new_address = __webpack_require__(68107);
-// EXTERNAL MODULE: ./src/plan/release/crashes.ts
 var crashes = __webpack_require__(63582);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
 // Turns the stages of a plan into tasks for the engine, which changes members one at a time. A task lists all
@@ -2768,15 +2720,10 @@ const finishTurns = (items, context, afterEach) => {
 	return context.runEngine(isDefrag ? task : { ...task, kind: desired.operation === 'reboot' ? 'reboot' : 'restart' }, withDependentUnitChecks(context, engine), isDefrag ? DEFRAGMENT_RULES : DEFAULT_RULES, { checked, down: removedMembers(context) });
 };
 
-// EXTERNAL MODULE: ./src/host/restore.ts
 var host_restore = __webpack_require__(30132);
-// EXTERNAL MODULE: ./src/host/staged-files.ts
 var staged_files = __webpack_require__(33296);
-// EXTERNAL MODULE: ./src/host/stored-snapshots.ts
 var stored_snapshots = __webpack_require__(219);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/apply/context.ts
 var apply_context = __webpack_require__(98655);
 ;// CONCATENATED MODULE: ./src/host/loaded-files.ts
 
@@ -2828,21 +2775,13 @@ const filesReadAtStart = ({ member, layout }, { observed }) => {
 	return [...new Set([ca.path, peerCa.path, config, (0,cluster_paths/* overridePaths */.zY)(layout).config])].filter(Boolean);
 };
 
-// EXTERNAL MODULE: ./src/host/data.ts
 var data = __webpack_require__(68160);
-// EXTERNAL MODULE: ./src/host/service.ts
 var host_service = __webpack_require__(39609);
-// EXTERNAL MODULE: ./src/plan/changes.ts
 var changes = __webpack_require__(51766);
-// EXTERNAL MODULE: ./src/plan/checks/file-ownership.ts
 var file_ownership = __webpack_require__(58399);
-// EXTERNAL MODULE: ./src/plan/other-etcds/retired-units.ts
 var retired_units = __webpack_require__(95747);
-// EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
 var bootstrap_marker = __webpack_require__(88738);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/observe/health/percentiles.ts
 var percentiles = __webpack_require__(17947);
 ;// CONCATENATED MODULE: ./src/apply/disk.ts
 
@@ -3007,17 +2946,11 @@ const tryPair = async (site, pair, { release, caPem }) => {
 		: { kind: 'rejected', why };
 };
 
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/ssh/host-session.ts
 var host_session = __webpack_require__(87955);
-// EXTERNAL MODULE: ./src/ssh/tls.ts
 var tls = __webpack_require__(30979);
-// EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var api_etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
 ;// CONCATENATED MODULE: ./src/etcd/settings/initial-check.ts
 /*
@@ -3037,7 +2970,6 @@ const runsInitialCorruptCheck = ({ etcd }, hosts) => {
 		valuesOf('feature-gates').some((gates = '') => isSetAndNotFalse(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1])));
 };
 
-// EXTERNAL MODULE: ./src/plan/state/database.ts
 var database = __webpack_require__(20460);
 ;// CONCATENATED MODULE: ./src/apply/start-queue.ts
 
@@ -3324,21 +3256,13 @@ const PREPARATIONS = {
 	}),
 };
 
-// EXTERNAL MODULE: ./src/cluster/data/restore-record.ts
 var restore_record = __webpack_require__(71959);
-// EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
-// EXTERNAL MODULE: ./src/host/entries.ts
 var entries = __webpack_require__(55158);
-// EXTERNAL MODULE: ./src/observe/query.ts
 var query = __webpack_require__(79096);
-// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts + 1 modules
 var stopped = __webpack_require__(44969);
-// EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
-// EXTERNAL MODULE: external "node:timers/promises"
 var promises_ = __webpack_require__(58500);
-// EXTERNAL MODULE: ./src/observe/metrics-client.ts
 var metrics_client = __webpack_require__(51149);
 ;// CONCATENATED MODULE: ./src/apply/query-member.ts
 
@@ -3718,7 +3642,6 @@ const waitForOldMembers = async (context, started) => {
 	});
 };
 
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 ;// CONCATENATED MODULE: ./src/engine/swap.ts
 // The steps that a rolling restart and a certificate renewal share: start the rollback timer, swap the files,
@@ -4401,7 +4324,6 @@ const verifyAfterRestarts = async (engine) => {
 	await requireSameData(engine, 'after the rolling restart');
 };
 
-// EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
 ;// CONCATENATED MODULE: ./src/host/adopted-pairs.ts
 
@@ -4436,7 +4358,6 @@ const stageReplacementPairs = async (site, etcdProcess, pairs, roots = staged_fi
 	});
 };
 
-// EXTERNAL MODULE: ./src/plan/adopted/certificates.ts
 var certificates = __webpack_require__(39175);
 ;// CONCATENATED MODULE: ./src/apply/adopted-pairs.ts
 
@@ -4466,23 +4387,14 @@ const stageAdoptedPairs = async (context, { member, site }) => {
 	await stageReplacementPairs(site, runAs, [...distinct.values()]);
 };
 
-// EXTERNAL MODULE: ./src/etcd/storage/database.ts
 var storage_database = __webpack_require__(56555);
-// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
-// EXTERNAL MODULE: ./src/cluster/data/snapshots.ts
 var snapshots = __webpack_require__(25974);
-// EXTERNAL MODULE: ./src/etcd/api/replies.ts
 var replies = __webpack_require__(43941);
-// EXTERNAL MODULE: ./src/etcd/storage/data.ts
 var storage_data = __webpack_require__(49830);
-// EXTERNAL MODULE: ./src/host/scratch-member.ts
 var scratch_member = __webpack_require__(2311);
-// EXTERNAL MODULE: ./src/host/snapshot.ts
 var host_snapshot = __webpack_require__(1472);
-// EXTERNAL MODULE: ./src/observe/compare-pages.ts + 1 modules
 var compare_pages = __webpack_require__(93731);
-// EXTERNAL MODULE: ./src/observe/data.ts
 var observe_data = __webpack_require__(61506);
 ;// CONCATENATED MODULE: ./src/apply/snapshot.ts
 /*
@@ -4701,13 +4613,9 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 	}
 };
 
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/etcd/storage/wal.ts
 var wal = __webpack_require__(47348);
-// EXTERNAL MODULE: ./src/host/raft-members.ts
 var host_raft_members = __webpack_require__(90217);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
 ;// CONCATENATED MODULE: ./src/apply/stages/save-snapshots.ts
 
@@ -5072,7 +4980,6 @@ const rateSandbox = async (site) => {
 	return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown';
 };
 
-// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 ;// CONCATENATED MODULE: ./src/apply/stages/new-layout.ts
 
@@ -5105,9 +5012,7 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 	});
 };
 
-// EXTERNAL MODULE: external "node:fs/promises"
 var external_node_fs_promises_ = __webpack_require__(51455);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
 ;// CONCATENATED MODULE: ./src/observe/snapshot-source.ts
 
@@ -5153,11 +5058,8 @@ const comparisonOfSource = (source, compared) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
 var space = __webpack_require__(33800);
-// EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
-// EXTERNAL MODULE: ./src/time/live.ts
 var live = __webpack_require__(9159);
 ;// CONCATENATED MODULE: ./src/apply/stages/snapshot.ts
 
@@ -5527,11 +5429,8 @@ const installTools = async (items, context) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/cluster/status/alarms.ts
 var status_alarms = __webpack_require__(1991);
-// EXTERNAL MODULE: ./src/etcd/settings/quota.ts
 var settings_quota = __webpack_require__(97918);
-// EXTERNAL MODULE: ./src/observe/health/commit-probe.ts
 var commit_probe = __webpack_require__(31613);
 ;// CONCATENATED MODULE: ./src/apply/stages/defrag.ts
 
@@ -5641,9 +5540,7 @@ const requireStatusBeforeDisarm = async ({ member, site }) => {
 	return answer.value;
 };
 
-// EXTERNAL MODULE: ./src/host/destroy.ts
 var destroy = __webpack_require__(87096);
-// EXTERNAL MODULE: ./src/host/history.ts
 var host_history = __webpack_require__(59938);
 ;// CONCATENATED MODULE: ./src/observe/past-revision.ts
 
@@ -5686,13 +5583,9 @@ const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, contex
 		: `any data that it had is kept as ${item.home.dataDir}/member.removed-${clusterId}-${(0,format/* fileTimestamp */.NQ)(at)}`;
 });
 
-// EXTERNAL MODULE: ./src/cluster/keys/keys.ts
 var keys_keys = __webpack_require__(56447);
-// EXTERNAL MODULE: ./src/etcd/api/transactions.ts
 var transactions = __webpack_require__(64356);
-// EXTERNAL MODULE: ./src/cluster/keys/ranges.ts
 var keys_ranges = __webpack_require__(65549);
-// EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
 var snapshot_file = __webpack_require__(38177);
 ;// CONCATENATED MODULE: ./src/observe/keys.ts
 
@@ -5975,11 +5868,8 @@ const writeKeys = async (items, context) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/observe/raft-members.ts
 var observe_raft_members = __webpack_require__(87503);
-// EXTERNAL MODULE: ./src/host/connections.ts
 var connections = __webpack_require__(29403);
-// EXTERNAL MODULE: ./src/host/turn-marker.ts
 var turn_marker = __webpack_require__(66538);
 ;// CONCATENATED MODULE: ./src/host/rollback-timer.ts
 
@@ -6067,9 +5957,7 @@ const stateDirCommand = (label, script, args) => ({
 	timeoutMs: 90_000,
 });
 
-// EXTERNAL MODULE: ./src/host/site.ts
 var host_site = __webpack_require__(37451);
-// EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
 var start_history = __webpack_require__(33555);
 ;// CONCATENATED MODULE: ./src/host/sync-database.ts
 
@@ -6083,9 +5971,7 @@ const syncDatabase = async (session, dataDir) => {
 	return code === 0 ? undefined : stderr.trim() || `exit status ${code}`;
 };
 
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/host/rows.ts
 var rows = __webpack_require__(98621);
 ;// CONCATENATED MODULE: ./src/host/health-baseline.ts
 
@@ -6113,11 +5999,8 @@ const deleteBaseline = async (site) => {
 	await runBaselineScript(site, 'delete');
 };
 
-// EXTERNAL MODULE: ./src/observe/health/client-port.ts
 var health_client_port = __webpack_require__(38578);
-// EXTERNAL MODULE: ./src/health/reading.ts
 var reading = __webpack_require__(81490);
-// EXTERNAL MODULE: ./src/observe/health/host-readings.ts
 var host_readings = __webpack_require__(14219);
 ;// CONCATENATED MODULE: ./src/apply/health-hosts.ts
 // Host access for the check that a restart has not made a member less healthy. A member's health before the
@@ -6175,7 +6058,6 @@ const sshHealthHosts = (sites, memberOf) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/observe/links.ts
 var observe_links = __webpack_require__(43405);
 ;// CONCATENATED MODULE: ./src/apply/observe-members.ts
 
@@ -6537,13 +6419,9 @@ const completeStoredMemberLists = async (items, context) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/cluster/facts/paths.ts
 var facts_paths = __webpack_require__(39606);
-// EXTERNAL MODULE: ./src/etcd/storage/commit-mark.ts
 var commit_mark = __webpack_require__(66365);
-// EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
 var bootstrap_evidence = __webpack_require__(29733);
-// EXTERNAL MODULE: ./src/etcd/unit/rewrite-start.ts
 var rewrite_start = __webpack_require__(67208);
 ;// CONCATENATED MODULE: ./src/apply/member-setup.ts
 // Prepares the host of a member that joins a cluster that another tool installed. Every step is idempotent.
@@ -7168,21 +7046,13 @@ const restartEngine = (hosts) => defineEngine(async (engine) => {
 	return successResult(engine);
 });
 
-// EXTERNAL MODULE: ./src/host/restarts.ts
 var restarts = __webpack_require__(5712);
-// EXTERNAL MODULE: ./src/plan/checks/edits.ts
 var edits = __webpack_require__(54864);
-// EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
 var start_obstacles = __webpack_require__(35000);
-// EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
 var neighbours = __webpack_require__(50295);
-// EXTERNAL MODULE: ./src/plan/stages/restart-turns.ts
 var restart_turns = __webpack_require__(95969);
-// EXTERNAL MODULE: ./src/host/lock.ts
 var lock = __webpack_require__(62703);
-// EXTERNAL MODULE: ./src/ssh/connect-failure.ts
 var connect_failure = __webpack_require__(52335);
-// EXTERNAL MODULE: ./src/ssh/sudo-failure.ts
 var sudo_failure = __webpack_require__(52354);
 ;// CONCATENATED MODULE: ./src/apply/reboot.ts
 
@@ -7384,49 +7254,27 @@ const resumeSuspendedMembers = (items, context) => (0,apply_context/* onAllHosts
 	await context.audit(host, 'resumed its suspended process');
 }, context.signal);
 
-// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
 var found_start = __webpack_require__(59164);
-// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
 var read_unit = __webpack_require__(39876);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
 var certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/plan/adopted/remarks.ts
 var remarks = __webpack_require__(58070);
-// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
 var checks = __webpack_require__(80575);
-// EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
-// EXTERNAL MODULE: ./src/plan/checks/issuer-change.ts
 var issuer_change = __webpack_require__(35163);
-// EXTERNAL MODULE: ./src/plan/checks/plain-listeners.ts
 var plain_listeners = __webpack_require__(89757);
-// EXTERNAL MODULE: ./src/plan/differences/differences.ts
 var differences_differences = __webpack_require__(30612);
-// EXTERNAL MODULE: ./src/plan/differences/unit.ts
 var differences_unit = __webpack_require__(6784);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts
 var other_etcds = __webpack_require__(70640);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
-// EXTERNAL MODULE: ./src/plan/stages/bootstrap.ts
 var stages_bootstrap = __webpack_require__(54533);
-// EXTERNAL MODULE: ./src/etcd/drop-in/drop-in.ts + 3 modules
 var drop_in = __webpack_require__(2674);
-// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
 var foreign_start = __webpack_require__(55640);
-// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
 var upgrade_rules = __webpack_require__(77559);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
 var releases_upgrade = __webpack_require__(74593);
-// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
 var point_of_no_return = __webpack_require__(66128);
-// EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
 var old_cluster = __webpack_require__(22552);
 ;// CONCATENATED MODULE: ./src/plan/restore/release.ts
 
@@ -7924,9 +7772,7 @@ const withAllScopes = async (items, scope, work) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/etcd/api/rpc.ts
 var rpc = __webpack_require__(51462);
-// EXTERNAL MODULE: ./src/observe/token-client.ts
 var token_client = __webpack_require__(53481);
 ;// CONCATENATED MODULE: ./src/apply/revoke-leases.ts
 /*
@@ -8442,7 +8288,6 @@ const undoRestore = async (context, error) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
 ;// CONCATENATED MODULE: ./src/apply/stages/tls-files.ts
 
@@ -8472,19 +8317,12 @@ const placeTlsFiles = (items, context) => {
 	return (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the members run as before', (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'certificates installed', () => install(host)), context.signal);
 };
 
-// EXTERNAL MODULE: ./src/cluster/auth/users.ts
 var users = __webpack_require__(46501);
-// EXTERNAL MODULE: ./src/etcd/api/users.ts
 var api_users = __webpack_require__(70333);
-// EXTERNAL MODULE: ./src/host/users.ts
 var host_users = __webpack_require__(52950);
-// EXTERNAL MODULE: ./src/cluster/memoize.ts
 var memoize = __webpack_require__(89710);
-// EXTERNAL MODULE: ./src/ssh/forward.ts
 var forward = __webpack_require__(5587);
-// EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
-// EXTERNAL MODULE: ./src/observe/user-calls.ts
 var user_calls = __webpack_require__(66893);
 ;// CONCATENATED MODULE: ./src/observe/logins.ts
 
@@ -9013,9 +8851,7 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 		: runInLogGroup();
 };
 
-// EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
@@ -9064,9 +8900,7 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/ci/port.ts
 var port = __webpack_require__(27549);
-// EXTERNAL MODULE: ./src/report/phases.ts
 var phases = __webpack_require__(62568);
 ;// CONCATENATED MODULE: ./src/report/turn.ts
 
@@ -9154,17 +8988,11 @@ const rollbackClauses = ({ span, at }) => {
 	];
 };
 
-// EXTERNAL MODULE: ./src/runner/files.ts
 var runner_files = __webpack_require__(40869);
-// EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
 var client_tls = __webpack_require__(51055);
-// EXTERNAL MODULE: ./src/run/ending/cancel.ts
 var ending_cancel = __webpack_require__(60603);
-// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
 var why_it_failed = __webpack_require__(67443);
-// EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
-// EXTERNAL MODULE: ./src/runner/shell.ts
 var shell = __webpack_require__(40924);
 ;// CONCATENATED MODULE: ./src/run/context/hooks.ts
 
@@ -9220,13 +9048,9 @@ const runRestoreHook = (run, when, member, observed) => {
 	return runMemberHook(run, when, member, { step: 'restore', version });
 };
 
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/pki/new-ca.ts
 var new_ca = __webpack_require__(9731);
-// EXTERNAL MODULE: ./src/run/certificates/issue.ts
 var certificates_issue = __webpack_require__(89201);
-// EXTERNAL MODULE: ./src/run/release-archive.ts
 var release_archive = __webpack_require__(79371);
 ;// CONCATENATED MODULE: ./src/run/context/file-provider.ts
 
@@ -9998,9 +9822,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 	};
 };
 
-// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
 var decide = __webpack_require__(32384);
-// EXTERNAL MODULE: ./src/cluster/data/old-data.ts
 var old_data = __webpack_require__(23703);
 ;// CONCATENATED MODULE: ./src/observe/old-data.ts
 
@@ -10041,13 +9863,9 @@ const lastRevisionAndIndex = ({ databasePages, lastKeys, }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
 var guards = __webpack_require__(38491);
-// EXTERNAL MODULE: ./src/plan/guards/identity.ts
 var identity = __webpack_require__(46754);
-// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
 ;// CONCATENATED MODULE: ./src/plan/state/outdated-rows.ts
 
@@ -10281,9 +10099,7 @@ const oldDataLocations = (layout, own, etcds) => {
 	return { serviceName, dirs: [...ownDirs, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) };
 };
 
-// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
-// EXTERNAL MODULE: ./src/run/locate/search.ts
 var search = __webpack_require__(47434);
 ;// CONCATENATED MODULE: ./src/run/locate/old-data.ts
 
@@ -10347,9 +10163,7 @@ const withRequestedDirectories = (run) => {
 	return (0,run_run/* withDesired */.Be)(run, { ...run.desired, layout: { ...run.inputs.request.requestedLayout, serviceName } });
 };
 
-// EXTERNAL MODULE: ./src/run/observation.ts
 var run_observation = __webpack_require__(14975);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var run_sessions = __webpack_require__(62853);
 ;// CONCATENATED MODULE: ./src/run/backup/comparison.ts
 
@@ -10378,23 +10192,14 @@ const failIfDiverged = ({ progress: { snapshot } }, cluster) => {
 	});
 };
 
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:os"
 var external_node_os_ = __webpack_require__(48161);
-// EXTERNAL MODULE: external "node:stream/promises"
 var external_node_stream_promises_ = __webpack_require__(46466);
-// EXTERNAL MODULE: ./src/etcd/storage/byte-order.ts
 var byte_order = __webpack_require__(42801);
-// EXTERNAL MODULE: ./src/observe/health/probe.ts
 var health_probe = __webpack_require__(34737);
-// EXTERNAL MODULE: ./src/health/advice.ts
 var health_advice = __webpack_require__(16888);
-// EXTERNAL MODULE: ./src/health/verdict.ts
 var health_verdict = __webpack_require__(10415);
-// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/stages/snapshot-host.ts
 var snapshot_host = __webpack_require__(5878);
 ;// CONCATENATED MODULE: ./src/plan/data/backup-endpoints.ts
 
@@ -10514,11 +10319,8 @@ const explainUnpackError = (packing, error) => {
 		: { why: `${failed} (${XZ_LIMITS.get(reason) ?? reason})`, next };
 };
 
-// EXTERNAL MODULE: external "node:stream"
 var external_node_stream_ = __webpack_require__(57075);
-// EXTERNAL MODULE: external "node:stream/web"
 var web_ = __webpack_require__(37830);
-// EXTERNAL MODULE: external "node:zlib"
 var external_node_zlib_ = __webpack_require__(38522);
 ;// CONCATENATED MODULE: ./src/runner/zstd-frames.ts
 const MAGIC = 0xfd2fb528;
@@ -10891,9 +10693,7 @@ const openSnapshotFile = async (file) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/plan/steps/refused-digest.ts
 var refused_digest = __webpack_require__(57732);
-// EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/show-plan.ts
 
@@ -10914,7 +10714,6 @@ const showPlan = (run, observed, plan) => run.group('Plan', () => {
 	return Promise.resolve(approved);
 });
 
-// EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
 ;// CONCATENATED MODULE: ./src/run/backup/from-runner.ts
 
@@ -11126,7 +10925,6 @@ const storeSnapshot = async ({ desired, ci, activity, signal }, path, { name, sh
 	}
 };
 
-// EXTERNAL MODULE: ./src/run/backup/snapshots.ts
 var backup_snapshots = __webpack_require__(38941);
 ;// CONCATENATED MODULE: ./src/run/backup/backup.ts
 
@@ -11201,7 +10999,6 @@ const backup_backup = (initialRun) => initialRun.desired.endpoints.length > 0
 		failIfDiverged(run, observed.cluster);
 	});
 
-// EXTERNAL MODULE: ./src/report/snapshots.ts
 var report_snapshots = __webpack_require__(59171);
 ;// CONCATENATED MODULE: ./src/run/backup/list.ts
 
@@ -11220,7 +11017,6 @@ const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachableHosts */
 		run.ci.info(line);
 });
 
-// EXTERNAL MODULE: ./src/run/deploy/credentials.ts
 var deploy_credentials = __webpack_require__(82759);
 ;// CONCATENATED MODULE: ./src/run/deploy/sandbox.ts
 
@@ -11259,9 +11055,7 @@ const applyStep = async (run, step) => {
 	await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () => applyStages(run.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
 };
 
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/destroy.ts
 
@@ -11355,15 +11149,10 @@ const planAndDestroy = async (run, located, opened) => {
 		run.progress.undoInputs = { name: `member.removed-${plan.clusterId}-${(0,format/* fileTimestamp */.NQ)(run.startedAt)}` };
 };
 
-// EXTERNAL MODULE: ./src/health/causes.ts
 var causes = __webpack_require__(93504);
-// EXTERNAL MODULE: ./src/health/format.ts
 var health_format = __webpack_require__(69627);
-// EXTERNAL MODULE: ./src/observe/cluster-id.ts
 var cluster_id = __webpack_require__(5654);
-// EXTERNAL MODULE: ./src/etcd/api/vital-signs.ts
 var vital_signs = __webpack_require__(77584);
-// EXTERNAL MODULE: external "node:buffer"
 var external_node_buffer_ = __webpack_require__(4573);
 ;// CONCATENATED MODULE: ./src/cluster/keys/key-table.ts
 const MAX_SLOTS = 1_300_000;
@@ -11708,9 +11497,7 @@ const keySizesReader = (dbSize, maxTrackedKeys = 1000 + dbSize / MIN_ROW_BYTES) 
 	return { take, contents, soFar };
 };
 
-// EXTERNAL MODULE: ./src/health/host-readings.ts
 var health_host_readings = __webpack_require__(85018);
-// EXTERNAL MODULE: ./src/host/diagnosis.ts
 var diagnosis = __webpack_require__(49795);
 ;// CONCATENATED MODULE: ./src/observe/health/examine.ts
 
@@ -11801,11 +11588,8 @@ const describeStoppedScan = (limitMs, part) => {
 	return `${stopped}; of the ${bytesOf(part)} that it read, ${largest.join(', ')}`;
 };
 
-// EXTERNAL MODULE: ./src/report/diagnosis.ts
 var report_diagnosis = __webpack_require__(12471);
-// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
 var host_collector = __webpack_require__(46902);
 ;// CONCATENATED MODULE: ./src/run/health/diagnose.ts
 
@@ -11957,11 +11741,8 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 	run.progress.findings = (0,causes/* allFindings */.c4)(diagnosis, findings);
 });
 
-// EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
-// EXTERNAL MODULE: ./src/run/deploy/upgrade-evidence.ts
 var upgrade_evidence = __webpack_require__(89183);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
 var for_changes = __webpack_require__(38470);
 ;// CONCATENATED MODULE: ./src/run/restart.ts
 
@@ -12033,7 +11814,6 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 const restart = restart_restartOrReboot('restart');
 const reboot = restart_restartOrReboot('reboot');
 
-// EXTERNAL MODULE: ./src/cluster/keys/prefixes.ts
 var keys_prefixes = __webpack_require__(53935);
 ;// CONCATENATED MODULE: ./src/observe/compare-keys.ts
 
@@ -12169,7 +11949,6 @@ const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leas
 	return tallies.map(({ hash, ...survey }) => ({ ...survey, sha256: hash.digest('hex') }));
 };
 
-// EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
 var unfinished_restore = __webpack_require__(87514);
 ;// CONCATENATED MODULE: ./src/plan/restore/binaries.ts
 
@@ -12393,9 +12172,7 @@ const makeSnapshotSource = (snapshot, read, activity, holder) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/restore/choose-snapshot.ts
 var choose_snapshot = __webpack_require__(134);
-// EXTERNAL MODULE: ./src/plan/data/old-data.ts
 var data_old_data = __webpack_require__(7886);
 ;// CONCATENATED MODULE: ./src/run/restore/source-on-host.ts
 
@@ -12746,21 +12523,13 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 		await finish();
 };
 
-// EXTERNAL MODULE: ./src/cluster/data/history.ts
 var data_history = __webpack_require__(1907);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var other_etcds_neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
-// EXTERNAL MODULE: ./src/plan/checks/foreign-files.ts + 1 modules
 var foreign_files = __webpack_require__(48775);
-// EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var networks = __webpack_require__(91455);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
-// EXTERNAL MODULE: ./src/etcd/common-name.ts
 var common_name = __webpack_require__(34293);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 ;// CONCATENATED MODULE: ./src/plan/restore/access.ts
 
@@ -12936,7 +12705,6 @@ const leaseWarnings = (clients, { leases }) => [
 	...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
 ];
 
-// EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
 var certificates_common_name = __webpack_require__(77251);
 ;// CONCATENATED MODULE: ./src/plan/restore/peer-names.ts
 
@@ -13246,11 +13014,8 @@ const otherInputFindings = (situation, record, pending) => {
 	];
 };
 
-// EXTERNAL MODULE: ./src/plan/stages/restore.ts
 var restore = __webpack_require__(27909);
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
 ;// CONCATENATED MODULE: ./src/cluster/keys/clients.ts
 
@@ -13297,11 +13062,8 @@ const clientCounter = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/host/key-sample.ts
 var key_sample = __webpack_require__(72204);
-// EXTERNAL MODULE: ./src/observe/offline-data.ts
 var offline_data = __webpack_require__(21356);
-// EXTERNAL MODULE: ./src/pki/authority.ts
 var pki_authority = __webpack_require__(3133);
 ;// CONCATENATED MODULE: ./src/run/restore/test-snapshot.ts
 
@@ -13705,4 +13467,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6,20 +6,20 @@ exports.modules = {
 /***/ 52243:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ms: function() { return /* binding */ containsResults; },
-/* harmony export */   e6: function() { return /* binding */ reportName; },
-/* harmony export */   eF: function() { return /* binding */ GITLAB; },
-/* harmony export */   jN: function() { return /* binding */ SHELL; },
-/* harmony export */   vY: function() { return /* binding */ fileCi; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Ms: function() { return /* binding */ containsResults; },
+e6: function() { return /* binding */ reportName; },
+eF: function() { return /* binding */ GITLAB; },
+jN: function() { return /* binding */ SHELL; },
+vY: function() { return /* binding */ fileCi; }
+});
 /* unused harmony exports formatDotenv, FILES */
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 
 
 
@@ -140,16 +140,16 @@ const removeEarlierResults = (directory) => {
 /***/ 39098:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Co: function() { return /* binding */ gitlabLog; },
-/* harmony export */   HF: function() { return /* binding */ supportsColour; },
-/* harmony export */   Ly: function() { return /* binding */ plainLog; },
-/* harmony export */   O5: function() { return /* binding */ COLOURS; },
-/* harmony export */   dg: function() { return /* binding */ terminalLog; },
-/* harmony export */   gP: function() { return /* binding */ throttleLines; }
-/* harmony export */ });
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9568);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+Co: function() { return /* binding */ gitlabLog; },
+HF: function() { return /* binding */ supportsColour; },
+Ly: function() { return /* binding */ plainLog; },
+O5: function() { return /* binding */ COLOURS; },
+dg: function() { return /* binding */ terminalLog; },
+gP: function() { return /* binding */ throttleLines; }
+});
+var _message_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9568);
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 
 const EVERY_MS = 10_000;
@@ -261,11 +261,8 @@ __webpack_require__.d(__webpack_exports__, {
   l: function() { return /* binding */ openCi; }
 });
 
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/wrap.ts
 var wrap = __webpack_require__(85215);
-// EXTERNAL MODULE: ./src/ci/files.ts
 var files = __webpack_require__(52243);
 ;// CONCATENATED MODULE: ./src/ci/headings.ts
 const withLazyHeadings = (log) => {
@@ -304,7 +301,6 @@ const withLazyHeadings = (log) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/ci/log.ts
 var ci_log = __webpack_require__(39098);
 ;// CONCATENATED MODULE: ./src/ci/open.ts
 
@@ -352,10 +348,10 @@ const flushStreams = (streams, ms) => (0,abort/* waitAtMost */._R)(Promise.all(s
 /***/ 5629:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G: function() { return /* binding */ githubRunUrl; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+G: function() { return /* binding */ githubRunUrl; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const githubRunUrl = (env, giteaVersion) => {
 	const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
@@ -383,25 +379,25 @@ const runNumberInUrl = (env, giteaVersion = '') => {
 /***/ 52718:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AG: function() { return /* binding */ alternateBindAddress; },
-/* harmony export */   Ow: function() { return /* binding */ isLoopbackAddress; },
-/* harmony export */   PA: function() { return /* binding */ nonDefaultAddresses; },
-/* harmony export */   Qt: function() { return /* binding */ formatAddressOptions; },
-/* harmony export */   Ws: function() { return /* binding */ LOOPBACK; },
-/* harmony export */   Yu: function() { return /* binding */ bindAddresses; },
-/* harmony export */   cI: function() { return /* binding */ locallyReachableAddress; },
-/* harmony export */   cz: function() { return /* binding */ urlHost; },
-/* harmony export */   dG: function() { return /* binding */ allAddressesOf; },
-/* harmony export */   fr: function() { return /* binding */ hasAddressOptions; },
-/* harmony export */   pX: function() { return /* binding */ withAddress; },
-/* harmony export */   q8: function() { return /* binding */ localAddress; },
-/* harmony export */   rI: function() { return /* binding */ EVERY_ADDRESS; },
-/* harmony export */   uN: function() { return /* binding */ peerAddressOf; },
-/* harmony export */   x9: function() { return /* binding */ localRoutesTo; },
-/* harmony export */   xU: function() { return /* binding */ localUrl; }
-/* harmony export */ });
-/* harmony import */ var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
+__webpack_require__.d(__webpack_exports__, {
+AG: function() { return /* binding */ alternateBindAddress; },
+Ow: function() { return /* binding */ isLoopbackAddress; },
+PA: function() { return /* binding */ nonDefaultAddresses; },
+Qt: function() { return /* binding */ formatAddressOptions; },
+Ws: function() { return /* binding */ LOOPBACK; },
+Yu: function() { return /* binding */ bindAddresses; },
+cI: function() { return /* binding */ locallyReachableAddress; },
+cz: function() { return /* binding */ urlHost; },
+dG: function() { return /* binding */ allAddressesOf; },
+fr: function() { return /* binding */ hasAddressOptions; },
+pX: function() { return /* binding */ withAddress; },
+q8: function() { return /* binding */ localAddress; },
+rI: function() { return /* binding */ EVERY_ADDRESS; },
+uN: function() { return /* binding */ peerAddressOf; },
+x9: function() { return /* binding */ localRoutesTo; },
+xU: function() { return /* binding */ localUrl; }
+});
+var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
 
 const LOOPBACK = '127.0.0.1';
 const EVERY_ADDRESS = '0.0.0.0';
@@ -461,9 +457,9 @@ const locallyReachableAddress = (detours, address) => detours?.find(({ to }) => 
 /***/ 90863:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   n: function() { return /* binding */ withLoginDialTimeout; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+n: function() { return /* binding */ withLoginDialTimeout; }
+});
 const MAX_LOGIN_MS = 5000;
 const withLoginDialTimeout = (argv) => {
 	const parseMs = (arg = '') => Number.parseInt(arg.slice(arg.indexOf('=') + 1)) || 0;
@@ -477,18 +473,18 @@ const withLoginDialTimeout = (argv) => {
 /***/ 46501:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $i: function() { return /* binding */ showName; },
-/* harmony export */   AU: function() { return /* binding */ hasClientsWithoutCn; },
-/* harmony export */   C8: function() { return /* binding */ grantsAccess; },
-/* harmony export */   CG: function() { return /* binding */ PERMISSION_TYPES; },
-/* harmony export */   Dl: function() { return /* binding */ ROOT; },
-/* harmony export */   F8: function() { return /* binding */ managesUsers; },
-/* harmony export */   Fp: function() { return /* binding */ permissionOf; },
-/* harmony export */   dV: function() { return /* binding */ roleOfUser; },
-/* harmony export */   gH: function() { return /* binding */ describePermissions; }
-/* harmony export */ });
-/* harmony import */ var _keys_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
+__webpack_require__.d(__webpack_exports__, {
+$i: function() { return /* binding */ showName; },
+AU: function() { return /* binding */ hasClientsWithoutCn; },
+C8: function() { return /* binding */ grantsAccess; },
+CG: function() { return /* binding */ PERMISSION_TYPES; },
+Dl: function() { return /* binding */ ROOT; },
+F8: function() { return /* binding */ managesUsers; },
+Fp: function() { return /* binding */ permissionOf; },
+dV: function() { return /* binding */ roleOfUser; },
+gH: function() { return /* binding */ describePermissions; }
+});
+var _keys_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
 
 const PERMISSION_TYPES = ['read', 'write', 'readwrite'];
 const ROOT = 'root';
@@ -510,12 +506,12 @@ const showName = (name) => (0,_keys_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .show
 /***/ 23703:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   UH: function() { return /* binding */ parseOldDataDirectory; },
-/* harmony export */   XQ: function() { return /* binding */ oldDataTime; },
-/* harmony export */   j6: function() { return /* binding */ databaseIn; },
-/* harmony export */   n2: function() { return /* binding */ formerPath; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+UH: function() { return /* binding */ parseOldDataDirectory; },
+XQ: function() { return /* binding */ oldDataTime; },
+j6: function() { return /* binding */ databaseIn; },
+n2: function() { return /* binding */ formerPath; }
+});
 const OLD_DATA_SUFFIX = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/;
 const oldDataTime = (name) => {
 	const [, year, month, dayAndHour, minute, second] = OLD_DATA_SUFFIX.exec(name) ?? [];
@@ -536,19 +532,19 @@ const parseOldDataDirectory = (text) => {
 /***/ 71959:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CK: function() { return /* binding */ CANCEL_OR_FINISH_RESTORE; },
-/* harmony export */   Cp: function() { return /* binding */ FINISH_COMMITTED_RESTORE; },
-/* harmony export */   LY: function() { return /* binding */ lostRevisions; },
-/* harmony export */   O3: function() { return /* binding */ RESTORE_PHASES; },
-/* harmony export */   XI: function() { return /* binding */ FINISH_RESTORE; },
-/* harmony export */   XM: function() { return /* binding */ highestKnownRevision; },
-/* harmony export */   bl: function() { return /* binding */ RESTORE_PAGE; },
-/* harmony export */   op: function() { return /* binding */ originOfRestore; },
-/* harmony export */   sH: function() { return /* binding */ revisionAfterRestore; },
-/* harmony export */   sz: function() { return /* binding */ isRestoreUnfinished; },
-/* harmony export */   wv: function() { return /* binding */ revisionBump; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+CK: function() { return /* binding */ CANCEL_OR_FINISH_RESTORE; },
+Cp: function() { return /* binding */ FINISH_COMMITTED_RESTORE; },
+LY: function() { return /* binding */ lostRevisions; },
+O3: function() { return /* binding */ RESTORE_PHASES; },
+XI: function() { return /* binding */ FINISH_RESTORE; },
+XM: function() { return /* binding */ highestKnownRevision; },
+bl: function() { return /* binding */ RESTORE_PAGE; },
+op: function() { return /* binding */ originOfRestore; },
+sH: function() { return /* binding */ revisionAfterRestore; },
+sz: function() { return /* binding */ isRestoreUnfinished; },
+wv: function() { return /* binding */ revisionBump; }
+});
 const RESTORE_PHASES = ['begun', 'committed', 'open', 'done'];
 const originOfRestore = ({ oldClusterId, confirm }) => ({
 	replacedId: oldClusterId || undefined,
@@ -591,14 +587,14 @@ const lostRevisions = ({ snapshot: { clusterId }, oldClusterId, revision, oldRev
 /***/ 25974:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M2: function() { return /* binding */ isDamagedSnapshotError; },
-/* harmony export */   V4: function() { return /* binding */ SNAPSHOT_PATTERNS; },
-/* harmony export */   YE: function() { return /* binding */ candidateSnapshotNames; },
-/* harmony export */   gy: function() { return /* binding */ withoutQuotedRecord; },
-/* harmony export */   h_: function() { return /* binding */ ageAt; }
-/* harmony export */ });
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+M2: function() { return /* binding */ isDamagedSnapshotError; },
+V4: function() { return /* binding */ SNAPSHOT_PATTERNS; },
+YE: function() { return /* binding */ candidateSnapshotNames; },
+gy: function() { return /* binding */ withoutQuotedRecord; },
+h_: function() { return /* binding */ ageAt; }
+});
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
 
 const ageAt = ({ time }, later) => Math.max(0, Date.parse(later) - Date.parse(time));
 const UNREADABLE = [
@@ -625,23 +621,23 @@ const candidateSnapshotNames = (name) => {
 /***/ 90672:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $A: function() { return /* binding */ RETAINED_INPUTS; },
-/* harmony export */   ER: function() { return /* binding */ desiredFor; },
-/* harmony export */   FT: function() { return /* binding */ setsEtcdArgs; },
-/* harmony export */   Jr: function() { return /* binding */ requestedFlagValues; },
-/* harmony export */   K$: function() { return /* binding */ describeCluster; },
-/* harmony export */   KB: function() { return /* binding */ stayingAndLeavingMembers; },
-/* harmony export */   U7: function() { return /* binding */ withMembersReplaced; },
-/* harmony export */   US: function() { return /* binding */ setsSystemdSettings; },
-/* harmony export */   Zu: function() { return /* binding */ isInputSet; },
-/* harmony export */   aH: function() { return /* binding */ layoutOf; },
-/* harmony export */   k_: function() { return /* binding */ isAdoptedCluster; },
-/* harmony export */   oK: function() { return /* binding */ DEFAULT_KEEP; },
-/* harmony export */   p3: function() { return /* binding */ lastFlag; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
+__webpack_require__.d(__webpack_exports__, {
+$A: function() { return /* binding */ RETAINED_INPUTS; },
+ER: function() { return /* binding */ desiredFor; },
+FT: function() { return /* binding */ setsEtcdArgs; },
+Jr: function() { return /* binding */ requestedFlagValues; },
+K$: function() { return /* binding */ describeCluster; },
+KB: function() { return /* binding */ stayingAndLeavingMembers; },
+U7: function() { return /* binding */ withMembersReplaced; },
+US: function() { return /* binding */ setsSystemdSettings; },
+Zu: function() { return /* binding */ isInputSet; },
+aH: function() { return /* binding */ layoutOf; },
+k_: function() { return /* binding */ isAdoptedCluster; },
+oK: function() { return /* binding */ DEFAULT_KEEP; },
+p3: function() { return /* binding */ lastFlag; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
 
 
 const lastFlag = (flags, name) => flags.findLast((flag) => flag.name === name)?.value;
@@ -699,9 +695,9 @@ const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 /***/ 80658:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   r: function() { return /* binding */ describeEndpointChange; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+r: function() { return /* binding */ describeEndpointChange; }
+});
 const describeEndpointChange = (before, after) => {
 	const [gone, added] = [missingIn(after, before), missingIn(before, after)];
 	if (gone === '' && added === '')
@@ -721,12 +717,12 @@ const missingIn = (list, urls) => urls.filter((url) => !list.includes(url)).join
 /***/ 94196:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G$: function() { return /* binding */ clocksAgree; },
-/* harmony export */   j7: function() { return /* binding */ MAX_SKEW_MS; },
-/* harmony export */   mp: function() { return /* binding */ describeSkew; }
-/* harmony export */ });
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+G$: function() { return /* binding */ clocksAgree; },
+j7: function() { return /* binding */ MAX_SKEW_MS; },
+mp: function() { return /* binding */ describeSkew; }
+});
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
 
 const MAX_SKEW_MS = 5000;
 const clocksAgree = (a, b) => Math.abs(a.clockSkewMs - b.clockSkewMs) - a.clockErrorMs - b.clockErrorMs <= MAX_SKEW_MS;
@@ -738,10 +734,10 @@ const describeSkew = (ms) => `${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/
 /***/ 23626:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F: function() { return /* binding */ parseEnvironmentFile; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+F: function() { return /* binding */ parseEnvironmentFile; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const parseEnvironmentFile = (text, file) => {
 	const found = [];
@@ -814,9 +810,9 @@ const lineCounter = (text) => {
 /***/ 57033:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   u: function() { return /* binding */ startsProxy; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+u: function() { return /* binding */ startsProxy; }
+});
 const startsProxy = ([, first = '', second = '']) => ['gateway', 'grpc-proxy'].includes(/(?:^|\/)etcd$/.test(first) ? second : first);
 
 
@@ -825,11 +821,11 @@ const startsProxy = ([, first = '', second = '']) => ['gateway', 'grpc-proxy'].i
 /***/ 69854:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Lo: function() { return /* binding */ CLOCK_GRAIN_S; },
-/* harmony export */   dC: function() { return /* binding */ changedByChecksum; },
-/* harmony export */   rw: function() { return /* binding */ changedByTimestamps; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Lo: function() { return /* binding */ CLOCK_GRAIN_S; },
+dC: function() { return /* binding */ changedByChecksum; },
+rw: function() { return /* binding */ changedByTimestamps; }
+});
 const changedByChecksum = (record, paths) => {
 	const answers = paths.filter((path) => path !== '').map((path) => record.get(path));
 	if (answers.includes(true))
@@ -854,9 +850,9 @@ const changedByTimestamps = (file, directory, start) => {
 /***/ 47891:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ groupBy; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$: function() { return /* binding */ groupBy; }
+});
 const groupBy = (items, keyOf) => {
 	const groups = new Map();
 	for (const item of items) {
@@ -875,22 +871,22 @@ const groupBy = (items, keyOf) => {
 /***/ 56447:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AN: function() { return /* binding */ escapedByte; },
-/* harmony export */   Az: function() { return /* binding */ joinSamples; },
-/* harmony export */   EE: function() { return /* binding */ prefixRange; },
-/* harmony export */   Hj: function() { return /* binding */ widestPrefixes; },
-/* harmony export */   Nh: function() { return /* binding */ showKey; },
-/* harmony export */   Tj: function() { return /* binding */ lossLines; },
-/* harmony export */   a0: function() { return /* binding */ showPrefix; },
-/* harmony export */   gC: function() { return /* binding */ lossCounter; },
-/* harmony export */   gY: function() { return /* binding */ sampleWithKey; },
-/* harmony export */   nX: function() { return /* binding */ ALL_KEYS; },
-/* harmony export */   no: function() { return /* binding */ listSample; },
-/* harmony export */   s0: function() { return /* binding */ describeSnapshotContents; },
-/* harmony export */   vu: function() { return /* binding */ NO_KEYS; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+AN: function() { return /* binding */ escapedByte; },
+Az: function() { return /* binding */ joinSamples; },
+EE: function() { return /* binding */ prefixRange; },
+Hj: function() { return /* binding */ widestPrefixes; },
+Nh: function() { return /* binding */ showKey; },
+Tj: function() { return /* binding */ lossLines; },
+a0: function() { return /* binding */ showPrefix; },
+gC: function() { return /* binding */ lossCounter; },
+gY: function() { return /* binding */ sampleWithKey; },
+nX: function() { return /* binding */ ALL_KEYS; },
+no: function() { return /* binding */ listSample; },
+s0: function() { return /* binding */ describeSnapshotContents; },
+vu: function() { return /* binding */ NO_KEYS; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const ALL_KEYS = { from: '\0', to: '\0' };
 const prefixRange = (prefix) => {
@@ -982,10 +978,10 @@ const NO_KEYS = { count: 0, names: [] };
 /***/ 53935:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ candidatePrefixes; },
-/* harmony export */   z: function() { return /* binding */ resolvePrefixes; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ candidatePrefixes; },
+z: function() { return /* binding */ resolvePrefixes; }
+});
 const candidatePrefixes = (lines) => [
 	...new Set(lines.flatMap(({ line, readings }) => [line, ...readings.flatMap(({ prefixes }) => prefixes)])),
 ];
@@ -1019,14 +1015,14 @@ const resolvePrefixes = (lines, ambiguousLines, hasKeys) => {
 /***/ 65549:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hn: function() { return /* binding */ ONE_RANGE_BYTES; },
-/* harmony export */   IY: function() { return /* binding */ rangesFromSamples; },
-/* harmony export */   X6: function() { return /* binding */ BYTES_PER_SAMPLE; },
-/* harmony export */   hs: function() { return /* binding */ splitRanges; },
-/* harmony export */   wf: function() { return /* binding */ fitsOneRange; }
-/* harmony export */ });
-/* harmony import */ var _keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
+__webpack_require__.d(__webpack_exports__, {
+Hn: function() { return /* binding */ ONE_RANGE_BYTES; },
+IY: function() { return /* binding */ rangesFromSamples; },
+X6: function() { return /* binding */ BYTES_PER_SAMPLE; },
+hs: function() { return /* binding */ splitRanges; },
+wf: function() { return /* binding */ fitsOneRange; }
+});
+var _keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
 
 const BYTES_PER_SAMPLE = 128 * 1024;
 const SAMPLES_PER_RANGE = 16;
@@ -1054,9 +1050,9 @@ const splitRanges = (ranges, cheap) => ranges.flatMap(({ from, to }) => {
 /***/ 44218:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H: function() { return /* binding */ describeLockHolder; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+H: function() { return /* binding */ describeLockHolder; }
+});
 const describeLockHolder = ({ run, actor, since, operation }) => run && since
 	? `${operation ? `${operation} in ` : ''}${run}${actor ? `, started by ${actor}` : ''}, since ${since}`
 	: 'its lock does not name the run';
@@ -1067,23 +1063,23 @@ const describeLockHolder = ({ run, actor, since, operation }) => run && since
 /***/ 16918:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Aj: function() { return /* binding */ isPlainUrl; },
-/* harmony export */   GV: function() { return /* binding */ withScheme; },
-/* harmony export */   HM: function() { return /* binding */ portOf; },
-/* harmony export */   Ly: function() { return /* binding */ hasUrlWithPort; },
-/* harmony export */   NI: function() { return /* binding */ quorumOf; },
-/* harmony export */   Wc: function() { return /* binding */ hasPeerUrl; },
-/* harmony export */   Y6: function() { return /* binding */ nameWithAddress; },
-/* harmony export */   Z5: function() { return /* binding */ canonicalAddress; },
-/* harmony export */   c8: function() { return /* binding */ faultTolerance; },
-/* harmony export */   f6: function() { return /* binding */ defaultMemberName; },
-/* harmony export */   l0: function() { return /* binding */ hasPeerAddress; },
-/* harmony export */   n0: function() { return /* binding */ bareHost; },
-/* harmony export */   oX: function() { return /* binding */ isIpAddress; },
-/* harmony export */   ry: function() { return /* binding */ urlHostname; },
-/* harmony export */   yv: function() { return /* binding */ originOf; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Aj: function() { return /* binding */ isPlainUrl; },
+GV: function() { return /* binding */ withScheme; },
+HM: function() { return /* binding */ portOf; },
+Ly: function() { return /* binding */ hasUrlWithPort; },
+NI: function() { return /* binding */ quorumOf; },
+Wc: function() { return /* binding */ hasPeerUrl; },
+Y6: function() { return /* binding */ nameWithAddress; },
+Z5: function() { return /* binding */ canonicalAddress; },
+c8: function() { return /* binding */ faultTolerance; },
+f6: function() { return /* binding */ defaultMemberName; },
+l0: function() { return /* binding */ hasPeerAddress; },
+n0: function() { return /* binding */ bareHost; },
+oX: function() { return /* binding */ isIpAddress; },
+ry: function() { return /* binding */ urlHostname; },
+yv: function() { return /* binding */ originOf; }
+});
 const nameWithAddress = (member) => member.name.includes(member.address) ? member.name : `${member.name} (${member.address})`;
 const bareHost = (hostname) => hostname.replace(/^\[|\]$/g, '');
 const urlHostname = (url) => URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url;
@@ -1113,12 +1109,12 @@ const canonicalAddress = (address) => {
 /***/ 65304:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $h: function() { return /* binding */ canReadData; },
-/* harmony export */   hz: function() { return /* binding */ FIX_NEXT_START; },
-/* harmony export */   uH: function() { return /* binding */ whyNextStartIsUnsafe; }
-/* harmony export */ });
-/* harmony import */ var _version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
+__webpack_require__.d(__webpack_exports__, {
+$h: function() { return /* binding */ canReadData; },
+hz: function() { return /* binding */ FIX_NEXT_START; },
+uH: function() { return /* binding */ whyNextStartIsUnsafe; }
+});
+var _version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
 
 const canReadData = (release, clusterVersion) => (0,_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorOf */ .Hs)(release) === '' ||
 	(0,_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorOf */ .Hs)(clusterVersion) === '' ||
@@ -1138,9 +1134,9 @@ const FIX_NEXT_START = 'run deploy with the version that you want, which checks 
 /***/ 49427:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   m: function() { return /* binding */ staysInForeignLayout; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+m: function() { return /* binding */ staysInForeignLayout; }
+});
 const staysInForeignLayout = ({ migrateLayout }, { adopted, container }) => container !== undefined || (adopted !== undefined && !migrateLayout);
 
 
@@ -1149,10 +1145,10 @@ const staysInForeignLayout = ({ migrateLayout }, { adopted, container }) => cont
 /***/ 96556:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ clusterNamed; },
-/* harmony export */   x: function() { return /* binding */ hasDowngradeMarker; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Q: function() { return /* binding */ clusterNamed; },
+x: function() { return /* binding */ hasDowngradeMarker; }
+});
 const hasDowngradeMarker = (hosts) => hosts.some(({ hasDowngradeMarker }) => hasDowngradeMarker);
 const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unknown id' : `cluster ${id}`;
 
@@ -1162,37 +1158,37 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 /***/ 5778:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A$: function() { return /* binding */ withoutTrailingSlashes; },
-/* harmony export */   Cq: function() { return /* binding */ unitName; },
-/* harmony export */   GQ: function() { return /* binding */ UNVERIFIED_TLS; },
-/* harmony export */   Kw: function() { return /* binding */ hasForeignDirectories; },
-/* harmony export */   Mq: function() { return /* binding */ SCRATCH_DIR_PREFIX; },
-/* harmony export */   NU: function() { return /* binding */ effectiveWalDir; },
-/* harmony export */   OR: function() { return /* binding */ SCRATCH_PARENT; },
-/* harmony export */   OX: function() { return /* binding */ SERVICE_NAME; },
-/* harmony export */   Ou: function() { return /* binding */ toolPath; },
-/* harmony export */   Pc: function() { return /* binding */ dataDirOnHost; },
-/* harmony export */   UO: function() { return /* binding */ isWithin; },
-/* harmony export */   _: function() { return /* binding */ RELEASE_STORE; },
-/* harmony export */   _c: function() { return /* binding */ unitPath; },
-/* harmony export */   _h: function() { return /* binding */ serviceGroupOf; },
-/* harmony export */   "do": function() { return /* binding */ releaseName; },
-/* harmony export */   e$: function() { return /* binding */ STATE_DIR; },
-/* harmony export */   e6: function() { return /* binding */ adoptedBinDir; },
-/* harmony export */   f$: function() { return /* binding */ downgradeMarkerPath; },
-/* harmony export */   gN: function() { return /* binding */ parentOf; },
-/* harmony export */   iE: function() { return /* binding */ walDirFlag; },
-/* harmony export */   iI: function() { return /* binding */ bootstrapMarkerPath; },
-/* harmony export */   kT: function() { return /* binding */ tlsFilePaths; },
-/* harmony export */   ll: function() { return /* binding */ DEFAULT_PEER_PORT; },
-/* harmony export */   vC: function() { return /* binding */ UNIT_DIR; },
-/* harmony export */   wc: function() { return /* binding */ UNIT_HEADING; },
-/* harmony export */   wp: function() { return /* binding */ adoptedTlsDir; },
-/* harmony export */   yJ: function() { return /* binding */ peerCaPath; },
-/* harmony export */   zY: function() { return /* binding */ overridePaths; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+A$: function() { return /* binding */ withoutTrailingSlashes; },
+Cq: function() { return /* binding */ unitName; },
+GQ: function() { return /* binding */ UNVERIFIED_TLS; },
+Kw: function() { return /* binding */ hasForeignDirectories; },
+Mq: function() { return /* binding */ SCRATCH_DIR_PREFIX; },
+NU: function() { return /* binding */ effectiveWalDir; },
+OR: function() { return /* binding */ SCRATCH_PARENT; },
+OX: function() { return /* binding */ SERVICE_NAME; },
+Ou: function() { return /* binding */ toolPath; },
+Pc: function() { return /* binding */ dataDirOnHost; },
+UO: function() { return /* binding */ isWithin; },
+_: function() { return /* binding */ RELEASE_STORE; },
+_c: function() { return /* binding */ unitPath; },
+_h: function() { return /* binding */ serviceGroupOf; },
+"do": function() { return /* binding */ releaseName; },
+e$: function() { return /* binding */ STATE_DIR; },
+e6: function() { return /* binding */ adoptedBinDir; },
+f$: function() { return /* binding */ downgradeMarkerPath; },
+gN: function() { return /* binding */ parentOf; },
+iE: function() { return /* binding */ walDirFlag; },
+iI: function() { return /* binding */ bootstrapMarkerPath; },
+kT: function() { return /* binding */ tlsFilePaths; },
+ll: function() { return /* binding */ DEFAULT_PEER_PORT; },
+vC: function() { return /* binding */ UNIT_DIR; },
+wc: function() { return /* binding */ UNIT_HEADING; },
+wp: function() { return /* binding */ adoptedTlsDir; },
+yJ: function() { return /* binding */ peerCaPath; },
+zY: function() { return /* binding */ overridePaths; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const UNIT_DIR = '/etc/systemd/system';
 const UNIT_HEADING = '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.';
@@ -1247,10 +1243,10 @@ const DEFAULT_PEER_PORT = 2380;
 /***/ 92767:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: function() { return /* binding */ withLayouts; },
-/* harmony export */   K: function() { return /* binding */ assumedState; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+E: function() { return /* binding */ withLayouts; },
+K: function() { return /* binding */ assumedState; }
+});
 const assumedState = ({ requestedLayout, ...settings }, { confirm, ...overrides } = {}) => ({
 	...settings,
 	...overrides,
@@ -1266,31 +1262,31 @@ const withLayouts = (settings) => settings;
 /***/ 2544:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AZ: function() { return /* binding */ RESTORED_ENTRY; },
-/* harmony export */   BH: function() { return /* binding */ JOINS_ROLLOUT_ENTRY; },
-/* harmony export */   C9: function() { return /* binding */ DATA_MOVED_ENTRY; },
-/* harmony export */   DY: function() { return /* binding */ ALARM_DISARMED_ENTRY; },
-/* harmony export */   HW: function() { return /* binding */ ENTRIES_AFTER_STOP; },
-/* harmony export */   M1: function() { return /* binding */ crashAdvice; },
-/* harmony export */   RJ: function() { return /* binding */ rollBackVersion; },
-/* harmony export */   Rq: function() { return /* binding */ ONLY_MEMBER_ENTRY; },
-/* harmony export */   W3: function() { return /* binding */ RESTARTED_ENTRY; },
-/* harmony export */   Wq: function() { return /* binding */ ROLLED_BACK_ENTRY; },
-/* harmony export */   go: function() { return /* binding */ RESTORE_CANCELLED_ENTRY; },
-/* harmony export */   i_: function() { return /* binding */ ROLL_BACK_SETTINGS; },
-/* harmony export */   kM: function() { return /* binding */ rolloutEntry; },
-/* harmony export */   kX: function() { return /* binding */ SETTINGS_ENDED_ENTRY; },
-/* harmony export */   lP: function() { return /* binding */ JOINED_ENTRY; },
-/* harmony export */   m7: function() { return /* binding */ STARTED_AFTER_MOVE_ENTRY; },
-/* harmony export */   nR: function() { return /* binding */ ACCEPT_CRASH; },
-/* harmony export */   nX: function() { return /* binding */ ROLLOUT_ENTRY; },
-/* harmony export */   sI: function() { return /* binding */ REBOOTED_ENTRY; },
-/* harmony export */   xN: function() { return /* binding */ describeCrashes; },
-/* harmony export */   xo: function() { return /* binding */ BOOTSTRAPPED_ENTRY; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+AZ: function() { return /* binding */ RESTORED_ENTRY; },
+BH: function() { return /* binding */ JOINS_ROLLOUT_ENTRY; },
+C9: function() { return /* binding */ DATA_MOVED_ENTRY; },
+DY: function() { return /* binding */ ALARM_DISARMED_ENTRY; },
+HW: function() { return /* binding */ ENTRIES_AFTER_STOP; },
+M1: function() { return /* binding */ crashAdvice; },
+RJ: function() { return /* binding */ rollBackVersion; },
+Rq: function() { return /* binding */ ONLY_MEMBER_ENTRY; },
+W3: function() { return /* binding */ RESTARTED_ENTRY; },
+Wq: function() { return /* binding */ ROLLED_BACK_ENTRY; },
+go: function() { return /* binding */ RESTORE_CANCELLED_ENTRY; },
+i_: function() { return /* binding */ ROLL_BACK_SETTINGS; },
+kM: function() { return /* binding */ rolloutEntry; },
+kX: function() { return /* binding */ SETTINGS_ENDED_ENTRY; },
+lP: function() { return /* binding */ JOINED_ENTRY; },
+m7: function() { return /* binding */ STARTED_AFTER_MOVE_ENTRY; },
+nR: function() { return /* binding */ ACCEPT_CRASH; },
+nX: function() { return /* binding */ ROLLOUT_ENTRY; },
+sI: function() { return /* binding */ REBOOTED_ENTRY; },
+xN: function() { return /* binding */ describeCrashes; },
+xo: function() { return /* binding */ BOOTSTRAPPED_ENTRY; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
 
 
 const ROLLOUT_ENTRY = 'rolled, serves';
@@ -1348,10 +1344,10 @@ const describeCrashes = ({ crashes, lastCrash, isPartial, unread }) => {
 /***/ 1963:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ CLUSTER_CONDITIONS; },
-/* harmony export */   Y: function() { return /* binding */ MEMBER_CONDITIONS; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ CLUSTER_CONDITIONS; },
+Y: function() { return /* binding */ MEMBER_CONDITIONS; }
+});
 const MEMBER_CONDITIONS = [
 	'host answers',
 	'restarted',
@@ -1384,12 +1380,12 @@ const CLUSTER_CONDITIONS = [
 /***/ 61077:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CJ: function() { return /* binding */ describeUnfinishedTurn; },
-/* harmony export */   O1: function() { return /* binding */ canAdvanceTurn; },
-/* harmony export */   ju: function() { return /* binding */ waitsForHook; },
-/* harmony export */   w: function() { return /* binding */ TURN_ACTIONS; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+CJ: function() { return /* binding */ describeUnfinishedTurn; },
+O1: function() { return /* binding */ canAdvanceTurn; },
+ju: function() { return /* binding */ waitsForHook; },
+w: function() { return /* binding */ TURN_ACTIONS; }
+});
 const TURN_ACTIONS = ['roll', 'restart', 'reboot', 'defragment', 'join', 'remove', 'move'];
 const waitsForHook = ({ act, mayBeDrained }) => mayBeDrained && act !== 'remove';
 const canAdvanceTurn = (turn, hasAfterHook) => hasAfterHook || turn.needsSoak || !waitsForHook(turn);
@@ -1407,23 +1403,23 @@ const describeUnfinishedTurn = (turn) => {
 /***/ 49024:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bw: function() { return /* binding */ isNearQuota; },
-/* harmony export */   Ko: function() { return /* binding */ inMebibytes; },
-/* harmony export */   Nx: function() { return /* binding */ LOW_DISK_SHARE; },
-/* harmony export */   Py: function() { return /* binding */ MIN_DEFRAG_THRESHOLD; },
-/* harmony export */   Q$: function() { return /* binding */ shortSize; },
-/* harmony export */   QR: function() { return /* binding */ spaceForSnapshot; },
-/* harmony export */   WZ: function() { return /* binding */ MIN_UNUSED_SHARE; },
-/* harmony export */   X1: function() { return /* binding */ memberReserve; },
-/* harmony export */   Yv: function() { return /* binding */ DATA_AT_START; },
-/* harmony export */   Zn: function() { return /* binding */ spaceForDefragment; },
-/* harmony export */   eH: function() { return /* binding */ timeForDatabase; },
-/* harmony export */   iR: function() { return /* binding */ timeForBytes; },
-/* harmony export */   kM: function() { return /* binding */ spaceForScratch; },
-/* harmony export */   mJ: function() { return /* binding */ WAL_AT_START; },
-/* harmony export */   zx: function() { return /* binding */ NEAR_QUOTA_ADVICE; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Bw: function() { return /* binding */ isNearQuota; },
+Ko: function() { return /* binding */ inMebibytes; },
+Nx: function() { return /* binding */ LOW_DISK_SHARE; },
+Py: function() { return /* binding */ MIN_DEFRAG_THRESHOLD; },
+Q$: function() { return /* binding */ shortSize; },
+QR: function() { return /* binding */ spaceForSnapshot; },
+WZ: function() { return /* binding */ MIN_UNUSED_SHARE; },
+X1: function() { return /* binding */ memberReserve; },
+Yv: function() { return /* binding */ DATA_AT_START; },
+Zn: function() { return /* binding */ spaceForDefragment; },
+eH: function() { return /* binding */ timeForDatabase; },
+iR: function() { return /* binding */ timeForBytes; },
+kM: function() { return /* binding */ spaceForScratch; },
+mJ: function() { return /* binding */ WAL_AT_START; },
+zx: function() { return /* binding */ NEAR_QUOTA_ADVICE; }
+});
 const MIN_MS = 60_000;
 const timeForBytes = (bytes, bytesPerSecond) => MIN_MS + Math.ceil((bytes / bytesPerSecond) * 1000);
 const SLOWEST_DISK = 4 * 1024 * 1024;
@@ -1460,17 +1456,17 @@ const spaceForSnapshot = (dbSize, verify) => dbSize + (verify === 'restore' ? sp
 /***/ 1991:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dd: function() { return /* binding */ describeAlarm; },
-/* harmony export */   UF: function() { return /* binding */ alarmStep; },
-/* harmony export */   _P: function() { return /* binding */ alarmAdvice; },
-/* harmony export */   ci: function() { return /* binding */ parseAlarms; },
-/* harmony export */   sF: function() { return /* binding */ flagsInAlarmAdvice; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Dd: function() { return /* binding */ describeAlarm; },
+UF: function() { return /* binding */ alarmStep; },
+_P: function() { return /* binding */ alarmAdvice; },
+ci: function() { return /* binding */ parseAlarms; },
+sF: function() { return /* binding */ flagsInAlarmAdvice; }
+});
 /* unused harmony export alarmMeaning */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
 
 
 
@@ -1523,18 +1519,18 @@ const parseAlarm = (text) => {
 /***/ 51286:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   MH: function() { return /* binding */ CANNOT_BE_CHECKED; },
-/* harmony export */   Ne: function() { return /* binding */ isLockedOut; },
-/* harmony export */   Tu: function() { return /* binding */ countVoters; },
-/* harmony export */   Y4: function() { return /* binding */ adviceOnAuthenticationError; },
-/* harmony export */   dz: function() { return /* binding */ authenticationRefusal; },
-/* harmony export */   e2: function() { return /* binding */ stepOnAuthenticationError; },
-/* harmony export */   eH: function() { return /* binding */ ALARM_LIST_ERROR; },
-/* harmony export */   jX: function() { return /* binding */ authenticationAdvice; },
-/* harmony export */   ro: function() { return /* binding */ DEADLINE_EXCEEDED; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+__webpack_require__.d(__webpack_exports__, {
+MH: function() { return /* binding */ CANNOT_BE_CHECKED; },
+Ne: function() { return /* binding */ isLockedOut; },
+Tu: function() { return /* binding */ countVoters; },
+Y4: function() { return /* binding */ adviceOnAuthenticationError; },
+dz: function() { return /* binding */ authenticationRefusal; },
+e2: function() { return /* binding */ stepOnAuthenticationError; },
+eH: function() { return /* binding */ ALARM_LIST_ERROR; },
+jX: function() { return /* binding */ authenticationAdvice; },
+ro: function() { return /* binding */ DEADLINE_EXCEEDED; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const DEADLINE_EXCEEDED = 'context deadline exceeded';
 const ALARM_LIST_ERROR = 'Unable to fetch the alarm list';
@@ -1592,9 +1588,9 @@ const adviceOnAuthenticationError = (text) => stepOnAuthenticationError(text)?.n
 /***/ 84220:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F: function() { return /* binding */ openClientPortAdvice; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+F: function() { return /* binding */ openClientPortAdvice; }
+});
 const openClientPortAdvice = (address) => `allow connections to ${address} in the firewall, and save the rule so that it survives a reboot`;
 
 
@@ -1603,12 +1599,12 @@ const openClientPortAdvice = (address) => `allow connections to ${address} in th
 /***/ 35504:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DF: function() { return /* binding */ RECOMMENDED_MS; },
-/* harmony export */   RF: function() { return /* binding */ roundTripLimitMs; },
-/* harmony export */   lm: function() { return /* binding */ SLOW_MS; },
-/* harmony export */   pC: function() { return /* binding */ SAMPLES_FOR_P99; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+DF: function() { return /* binding */ RECOMMENDED_MS; },
+RF: function() { return /* binding */ roundTripLimitMs; },
+lm: function() { return /* binding */ SLOW_MS; },
+pC: function() { return /* binding */ SAMPLES_FOR_P99; }
+});
 const RECOMMENDED_MS = { logSyncs: 10, databaseCommits: 25 };
 const SLOW_MS = {
 	logSyncs: 3 * RECOMMENDED_MS.logSyncs,
@@ -1623,17 +1619,17 @@ const SAMPLES_FOR_P99 = 100;
 /***/ 78663:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $m: function() { return /* binding */ DIVERGED_NEXT; },
-/* harmony export */   Ms: function() { return /* binding */ divergenceOfKeys; },
-/* harmony export */   SB: function() { return /* binding */ describeDivergence; },
-/* harmony export */   TL: function() { return /* binding */ DIVERGED; },
-/* harmony export */   WS: function() { return /* binding */ findDivergence; },
-/* harmony export */   cc: function() { return /* binding */ lowestRevision; },
-/* harmony export */   kP: function() { return /* binding */ suggestsDivergence; },
-/* harmony export */   oJ: function() { return /* binding */ DIVERGED_STEP; },
-/* harmony export */   se: function() { return /* binding */ highestRevision; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$m: function() { return /* binding */ DIVERGED_NEXT; },
+Ms: function() { return /* binding */ divergenceOfKeys; },
+SB: function() { return /* binding */ describeDivergence; },
+TL: function() { return /* binding */ DIVERGED; },
+WS: function() { return /* binding */ findDivergence; },
+cc: function() { return /* binding */ lowestRevision; },
+kP: function() { return /* binding */ suggestsDivergence; },
+oJ: function() { return /* binding */ DIVERGED_STEP; },
+se: function() { return /* binding */ highestRevision; }
+});
 const DIVERGED = 'the members hold different data';
 const DIVERGED_NEXT = 'do not restart, remove or replace any member: take a snapshot of each of them first (etcdctl snapshot save), then decide which copy is right; ' +
 	'docs/troubleshooting.md, "The members hold different data", shows how';
@@ -1725,11 +1721,11 @@ const lowestRevision = ([first, ...others]) => first && others.reduce((oldest, n
 /***/ 67265:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fo: function() { return /* binding */ DEAD_LINK_ADVICE; },
-/* harmony export */   GK: function() { return /* binding */ deadLinks; },
-/* harmony export */   u5: function() { return /* binding */ describeDeadLink; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Fo: function() { return /* binding */ DEAD_LINK_ADVICE; },
+GK: function() { return /* binding */ deadLinks; },
+u5: function() { return /* binding */ describeDeadLink; }
+});
 const deadLinks = (reports) => reports.flatMap(({ name, peers }) => {
 	const to = reports
 		.filter((other) => other.name !== name && other.memberId !== '' && peers?.includes(other.memberId) === false)
@@ -1745,19 +1741,19 @@ const DEAD_LINK_ADVICE = 'search its journal for "dial", then check firewalls an
 /***/ 94772:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LS: function() { return /* binding */ hasStaleRaftBug; },
-/* harmony export */   Od: function() { return /* binding */ sameMembers; },
-/* harmony export */   PX: function() { return /* binding */ judgeRaftAgreement; },
-/* harmony export */   Pi: function() { return /* binding */ OUTDATED_LIST_ADVICE; },
-/* harmony export */   Qt: function() { return /* binding */ raftMembersOf; },
-/* harmony export */   XQ: function() { return /* binding */ sameRaftMembers; },
-/* harmony export */   bb: function() { return /* binding */ findRaftMismatch; },
-/* harmony export */   dk: function() { return /* binding */ OUTDATED_LIST_STEP; },
-/* harmony export */   ds: function() { return /* binding */ mostCompleteList; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+__webpack_require__.d(__webpack_exports__, {
+LS: function() { return /* binding */ hasStaleRaftBug; },
+Od: function() { return /* binding */ sameMembers; },
+PX: function() { return /* binding */ judgeRaftAgreement; },
+Pi: function() { return /* binding */ OUTDATED_LIST_ADVICE; },
+Qt: function() { return /* binding */ raftMembersOf; },
+XQ: function() { return /* binding */ sameRaftMembers; },
+bb: function() { return /* binding */ findRaftMismatch; },
+dk: function() { return /* binding */ OUTDATED_LIST_STEP; },
+ds: function() { return /* binding */ mostCompleteList; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
 
 
 const hasStaleRaftBug = (version) => (0,_version_js__WEBPACK_IMPORTED_MODULE_1__/* .minorOf */ .Hs)(version) === '3.6';
@@ -1820,20 +1816,20 @@ const mostCompleteList = (lists) => {
 /***/ 98898:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GJ: function() { return /* binding */ describeMixedVersions; },
-/* harmony export */   Hs: function() { return /* binding */ minorOf; },
-/* harmony export */   I2: function() { return /* binding */ compareMinors; },
-/* harmony export */   UA: function() { return /* binding */ minorIfBelow; },
-/* harmony export */   Zy: function() { return /* binding */ compareVersions; },
-/* harmony export */   fN: function() { return /* binding */ lowestVersion; },
-/* harmony export */   jk: function() { return /* binding */ isNegotiatedVersion; },
-/* harmony export */   ot: function() { return /* binding */ parseVersion; },
-/* harmony export */   qh: function() { return /* binding */ formatVersion; },
-/* harmony export */   qk: function() { return /* binding */ isDowngrade; },
-/* harmony export */   t: function() { return /* binding */ highestVersion; }
-/* harmony export */ });
-/* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
+__webpack_require__.d(__webpack_exports__, {
+GJ: function() { return /* binding */ describeMixedVersions; },
+Hs: function() { return /* binding */ minorOf; },
+I2: function() { return /* binding */ compareMinors; },
+UA: function() { return /* binding */ minorIfBelow; },
+Zy: function() { return /* binding */ compareVersions; },
+fN: function() { return /* binding */ lowestVersion; },
+jk: function() { return /* binding */ isNegotiatedVersion; },
+ot: function() { return /* binding */ parseVersion; },
+qh: function() { return /* binding */ formatVersion; },
+qk: function() { return /* binding */ isDowngrade; },
+t: function() { return /* binding */ highestVersion; }
+});
+var _group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 
 const parseVersion = (text) => {
 	const match = /^v?(0|[1-9]\d{0,5})\.(0|[1-9]\d{0,5})\.(0|[1-9]\d{0,5})$/.exec(text);
@@ -1886,46 +1882,28 @@ __webpack_require__.d(__webpack_exports__, {
   runCommandLine: function() { return /* binding */ runCommandLine; }
 });
 
-// EXTERNAL MODULE: ./src/ci/open.ts + 1 modules
 var ci_open = __webpack_require__(49425);
-// EXTERNAL MODULE: ./src/ci/port.ts
 var port = __webpack_require__(27549);
 ;// CONCATENATED MODULE: ./src/ci/rerun.ts
 const rerunWarning = (env) => Number(env['GITHUB_RUN_ATTEMPT']) > 1 && !env['GITHUB_EVENT_NAME']?.startsWith('pull_request')
 	? `This is a re-run of commit ${env['GITHUB_SHA']?.slice(0, 7)}, so it uses the workflow of that commit, and may use its cluster file and an old plan digest. To use the latest configuration and a new plan, select "Run workflow" instead.`
 	: undefined;
 
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/forge.ts
 var forge = __webpack_require__(51966);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
 var read = __webpack_require__(74271);
-// EXTERNAL MODULE: ./src/inputs/secrets.ts
 var inputs_secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
 var inputs_source = __webpack_require__(74540);
-// EXTERNAL MODULE: ./src/run-environment.ts
 var run_environment = __webpack_require__(58830);
-// EXTERNAL MODULE: ./src/report/redact.ts
 var report_redact = __webpack_require__(20649);
-// EXTERNAL MODULE: external "node:fs/promises"
 var promises_ = __webpack_require__(51455);
-// EXTERNAL MODULE: ./src/ci/files.ts
 var files = __webpack_require__(52243);
-// EXTERNAL MODULE: ./src/report/annotations.ts
 var annotations = __webpack_require__(856);
-// EXTERNAL MODULE: ./src/report/diagnosis.ts
 var diagnosis = __webpack_require__(12471);
-// EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
-// EXTERNAL MODULE: ./src/health/verdict.ts
 var health_verdict = __webpack_require__(10415);
 ;// CONCATENATED MODULE: ./src/report/junit.ts
 
@@ -1997,13 +1975,9 @@ const xmlAttributes = (values) => Object.entries(values)
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 const escapeXml = (text) => text.replace(FORBIDDEN, '?').replace(/[&<>"'\r]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/outputs.ts + 1 modules
 var report_outputs = __webpack_require__(69326);
-// EXTERNAL MODULE: ./src/report/status-table.ts
 var status_table = __webpack_require__(49187);
-// EXTERNAL MODULE: ./src/report/summary.ts + 4 modules
 var summary = __webpack_require__(79355);
 ;// CONCATENATED MODULE: ./src/run/ending/finish.ts
 
@@ -2070,7 +2044,6 @@ const limitAnnotations = (ci) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/runner/archive.ts + 2 modules
 var archive = __webpack_require__(15412);
 ;// CONCATENATED MODULE: ./src/job.ts
 
@@ -2168,41 +2141,25 @@ const memberStateLines = (names, { changed, before, lastSeen = [] }) => {
 	return ['Last known state of each member:', ...names.map((name) => `  ${name}: ${stateOf(name)}`)];
 };
 
-// EXTERNAL MODULE: ./src/run/ending/cancel.ts
 var cancel = __webpack_require__(60603);
-// EXTERNAL MODULE: ./src/run/ending/clean-up.ts
 var clean_up = __webpack_require__(15744);
-// EXTERNAL MODULE: ./src/git.ts
 var git = __webpack_require__(71243);
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
 var chosen_cluster = __webpack_require__(81476);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/health/kind.ts
 var health_kind = __webpack_require__(41898);
-// EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
 ;// CONCATENATED MODULE: ./src/health/quorum.ts
 
 const hasQuorum = ({ endpoints }) => endpoints.some(latency/* hasServedRead */.SJ);
 
-// EXTERNAL MODULE: ./src/health/risks.ts
 var health_risks = __webpack_require__(36978);
-// EXTERNAL MODULE: ./src/health/rules/maintenance.ts
 var maintenance = __webpack_require__(35177);
-// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
 var looks_secret = __webpack_require__(77190);
-// EXTERNAL MODULE: ./src/report/markdown.ts
 var markdown = __webpack_require__(54285);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/run/ending/outdated-approval.ts
 
@@ -2510,11 +2467,8 @@ const withApprovedDigest = async ({ ci, inputs, signal }, source) => {
 	return { ...inputs, overrides: { ...inputs.overrides, expectPlan: result.digest } };
 };
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
 var run_operations = __webpack_require__(20665);
-// EXTERNAL MODULE: ./src/run/pull-request.ts + 1 modules
 var pull_request = __webpack_require__(11222);
-// EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 ;// CONCATENATED MODULE: ./src/job-operation.ts
 
@@ -2588,19 +2542,12 @@ const performOutsideCi = async (job, options) => {
 };
 const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
 
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/command-line/inputs-used.ts
 var inputs_used = __webpack_require__(18815);
-// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
 var settings_redact = __webpack_require__(79277);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
 ;// CONCATENATED MODULE: ./src/terminal/next-command.ts
 
@@ -2770,9 +2717,7 @@ const finalizeAdvice = ({ system, source, secrets }, { flags }, { run, failure }
 	return adviseAfterApprovedRun(run.inputs.request.operation, run.progress, ending, isFromPullRequest);
 };
 
-// EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
 var failure_kinds = __webpack_require__(26262);
-// EXTERNAL MODULE: ./src/terminal/question.ts
 var terminal_question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/main.ts
 
@@ -2847,7 +2792,6 @@ const runForFleet = async (job, commandLine) => {
 	return end;
 };
 
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
 ;// CONCATENATED MODULE: ./src/terminal/cluster-names.ts
 
@@ -2899,15 +2843,15 @@ const runCommandLine = async (commandLine) => {
 /***/ 29788:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   D6: function() { return /* binding */ syncContent; },
-/* harmony export */   X1: function() { return /* binding */ syncDirectories; },
-/* harmony export */   gD: function() { return /* binding */ syncFile; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+__webpack_require__.d(__webpack_exports__, {
+D6: function() { return /* binding */ syncContent; },
+X1: function() { return /* binding */ syncDirectories; },
+gD: function() { return /* binding */ syncFile; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
 
 
 const UNSUPPORTED = new Set(['EACCES', 'EBADF', 'EINVAL', 'EISDIR', 'ENOTSUP', 'EPERM', 'EROFS']);
@@ -2944,39 +2888,39 @@ const syncFile = (path) => {
 /***/ 50322:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ax: function() { return /* binding */ statusWithUnknownUser; },
-/* harmony export */   Fw: function() { return /* binding */ leaseGrant; },
-/* harmony export */   H5: function() { return /* binding */ DEFAULT_REQUEST_MS; },
-/* harmony export */   Hl: function() { return /* binding */ requestTimeoutMs; },
-/* harmony export */   J7: function() { return /* binding */ leaseRevoke; },
-/* harmony export */   JD: function() { return /* binding */ memberList; },
-/* harmony export */   JJ: function() { return /* binding */ consensusTimeoutMs; },
-/* harmony export */   My: function() { return /* binding */ memberUpdate; },
-/* harmony export */   Pg: function() { return /* binding */ COMMAND_TIMEOUT_MS; },
-/* harmony export */   S$: function() { return /* binding */ downgradeValidate; },
-/* harmony export */   SY: function() { return /* binding */ putLeased; },
-/* harmony export */   WR: function() { return /* binding */ endpointStatus; },
-/* harmony export */   Zr: function() { return /* binding */ downgradeEnable; },
-/* harmony export */   bc: function() { return /* binding */ memberRemove; },
-/* harmony export */   cT: function() { return /* binding */ alarmDisarm; },
-/* harmony export */   ck: function() { return /* binding */ endpointHealth; },
-/* harmony export */   f4: function() { return /* binding */ compactCommand; },
-/* harmony export */   jd: function() { return /* binding */ endpointHashKv; },
-/* harmony export */   nt: function() { return /* binding */ moveLeader; },
-/* harmony export */   ol: function() { return /* binding */ snapshotSave; },
-/* harmony export */   qX: function() { return /* binding */ defrag; },
-/* harmony export */   r7: function() { return /* binding */ memberPromote; },
-/* harmony export */   sy: function() { return /* binding */ memberAdd; },
-/* harmony export */   t4: function() { return /* binding */ ELECTION_FLAG; },
-/* harmony export */   tc: function() { return /* binding */ DEFAULT_ELECTION_MS; },
-/* harmony export */   wI: function() { return /* binding */ downgradeCancel; },
-/* harmony export */   wd: function() { return /* binding */ etcdctlCall; },
-/* harmony export */   yx: function() { return /* binding */ alarmList; },
-/* harmony export */   zJ: function() { return /* binding */ electionTimeoutMs; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+__webpack_require__.d(__webpack_exports__, {
+Ax: function() { return /* binding */ statusWithUnknownUser; },
+Fw: function() { return /* binding */ leaseGrant; },
+H5: function() { return /* binding */ DEFAULT_REQUEST_MS; },
+Hl: function() { return /* binding */ requestTimeoutMs; },
+J7: function() { return /* binding */ leaseRevoke; },
+JD: function() { return /* binding */ memberList; },
+JJ: function() { return /* binding */ consensusTimeoutMs; },
+My: function() { return /* binding */ memberUpdate; },
+Pg: function() { return /* binding */ COMMAND_TIMEOUT_MS; },
+S$: function() { return /* binding */ downgradeValidate; },
+SY: function() { return /* binding */ putLeased; },
+WR: function() { return /* binding */ endpointStatus; },
+Zr: function() { return /* binding */ downgradeEnable; },
+bc: function() { return /* binding */ memberRemove; },
+cT: function() { return /* binding */ alarmDisarm; },
+ck: function() { return /* binding */ endpointHealth; },
+f4: function() { return /* binding */ compactCommand; },
+jd: function() { return /* binding */ endpointHashKv; },
+nt: function() { return /* binding */ moveLeader; },
+ol: function() { return /* binding */ snapshotSave; },
+qX: function() { return /* binding */ defrag; },
+r7: function() { return /* binding */ memberPromote; },
+sy: function() { return /* binding */ memberAdd; },
+t4: function() { return /* binding */ ELECTION_FLAG; },
+tc: function() { return /* binding */ DEFAULT_ELECTION_MS; },
+wI: function() { return /* binding */ downgradeCancel; },
+wd: function() { return /* binding */ etcdctlCall; },
+yx: function() { return /* binding */ alarmList; },
+zJ: function() { return /* binding */ electionTimeoutMs; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
+var _settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
 
 
 const COMMAND_TIMEOUT_MS = 5000;
@@ -3032,12 +2976,12 @@ const electionTimeoutMs = (host) => Number((0,_settings_settings_js__WEBPACK_IMP
 /***/ 75632:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DS: function() { return /* binding */ activeLabel; },
-/* harmony export */   a3: function() { return /* binding */ metricValue; },
-/* harmony export */   av: function() { return /* binding */ completeLinePattern; },
-/* harmony export */   lc: function() { return /* binding */ samplesOf; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+DS: function() { return /* binding */ activeLabel; },
+a3: function() { return /* binding */ metricValue; },
+av: function() { return /* binding */ completeLinePattern; },
+lc: function() { return /* binding */ samplesOf; }
+});
 const MAX_SAMPLES = 2000;
 const SAMPLE = /^(\w{1,99})(?:\{(.{0,200})\})? (\S{1,40})(?: \d{1,19})?$/;
 const LABEL = /\b(\w{1,99})="((?:[^"\\]|\\.){0,200})"/g;
@@ -3060,14 +3004,14 @@ const completeLinePattern = (name) => new RegExp(`^${name} .{1,60}\\n`, 'm');
 /***/ 43978:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EP: function() { return /* binding */ encodeProtobuf; },
-/* harmony export */   Ke: function() { return /* binding */ decodeProtobuf; },
-/* harmony export */   ae: function() { return /* binding */ bytesField; },
-/* harmony export */   dn: function() { return /* binding */ repeatedNumbers; },
-/* harmony export */   pt: function() { return /* binding */ protobufFieldsByNumber; }
-/* harmony export */ });
-/* harmony import */ var _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(82180);
+__webpack_require__.d(__webpack_exports__, {
+EP: function() { return /* binding */ encodeProtobuf; },
+Ke: function() { return /* binding */ decodeProtobuf; },
+ae: function() { return /* binding */ bytesField; },
+dn: function() { return /* binding */ repeatedNumbers; },
+pt: function() { return /* binding */ protobufFieldsByNumber; }
+});
+var _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(82180);
 
 const encodeProtobuf = (...values) => {
 	const writer = new _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .BinaryWriter */ .fI();
@@ -3120,36 +3064,36 @@ const repeatedNumbers = (fields, number) => fields.flatMap(([field, value]) => {
 /***/ 43941:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bc: function() { return /* binding */ parseAlarmList; },
-/* harmony export */   CM: function() { return /* binding */ parseEndpointHashKv; },
-/* harmony export */   Ce: function() { return /* binding */ isFields; },
-/* harmony export */   FY: function() { return /* binding */ healthAnswer; },
-/* harmony export */   Gl: function() { return /* binding */ toAnswer; },
-/* harmony export */   Gv: function() { return /* binding */ parseMemberList; },
-/* harmony export */   KF: function() { return /* binding */ unreadableReply; },
-/* harmony export */   Nf: function() { return /* binding */ parseEndpointStatus; },
-/* harmony export */   Nt: function() { return /* binding */ asObjects; },
-/* harmony export */   P7: function() { return /* binding */ asStrings; },
-/* harmony export */   Qu: function() { return /* binding */ parseGoDuration; },
-/* harmony export */   U8: function() { return /* binding */ toMemberList; },
-/* harmony export */   W3: function() { return /* binding */ etcdctlError; },
-/* harmony export */   aB: function() { return /* binding */ toStatusEntry; },
-/* harmony export */   dF: function() { return /* binding */ asHexId; },
-/* harmony export */   g1: function() { return /* binding */ parseGatewayStatus; },
-/* harmony export */   i: function() { return /* binding */ asNumber; },
-/* harmony export */   lQ: function() { return /* binding */ parseExactJson; },
-/* harmony export */   oJ: function() { return /* binding */ asString; },
-/* harmony export */   p6: function() { return /* binding */ statusAnswer; },
-/* harmony export */   qI: function() { return /* binding */ asFields; },
-/* harmony export */   qQ: function() { return /* binding */ asDecimal; },
-/* harmony export */   s_: function() { return /* binding */ parseAuthenticationStatus; },
-/* harmony export */   sw: function() { return /* binding */ alarmEntries; },
-/* harmony export */   yq: function() { return /* binding */ parseLeaseGrant; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Bc: function() { return /* binding */ parseAlarmList; },
+CM: function() { return /* binding */ parseEndpointHashKv; },
+Ce: function() { return /* binding */ isFields; },
+FY: function() { return /* binding */ healthAnswer; },
+Gl: function() { return /* binding */ toAnswer; },
+Gv: function() { return /* binding */ parseMemberList; },
+KF: function() { return /* binding */ unreadableReply; },
+Nf: function() { return /* binding */ parseEndpointStatus; },
+Nt: function() { return /* binding */ asObjects; },
+P7: function() { return /* binding */ asStrings; },
+Qu: function() { return /* binding */ parseGoDuration; },
+U8: function() { return /* binding */ toMemberList; },
+W3: function() { return /* binding */ etcdctlError; },
+aB: function() { return /* binding */ toStatusEntry; },
+dF: function() { return /* binding */ asHexId; },
+g1: function() { return /* binding */ parseGatewayStatus; },
+i: function() { return /* binding */ asNumber; },
+lQ: function() { return /* binding */ parseExactJson; },
+oJ: function() { return /* binding */ asString; },
+p6: function() { return /* binding */ statusAnswer; },
+qI: function() { return /* binding */ asFields; },
+qQ: function() { return /* binding */ asDecimal; },
+s_: function() { return /* binding */ parseAuthenticationStatus; },
+sw: function() { return /* binding */ alarmEntries; },
+yq: function() { return /* binding */ parseLeaseGrant; }
+});
 /* unused harmony export parseEndpointHealth */
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
 
 
 const parseExactJson = (text, what) => {
@@ -3406,16 +3350,16 @@ const TCP_CAUSE = /(?:dial|read|write) tcp [^"\\\n]*/;
 /***/ 51462:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hr: function() { return /* binding */ READ_RPC; },
-/* harmony export */   Kp: function() { return /* binding */ revokeLeaseRpc; },
-/* harmony export */   XE: function() { return /* binding */ ALARMS_RPC; },
-/* harmony export */   Y8: function() { return /* binding */ decodeMessage; },
-/* harmony export */   Zt: function() { return /* binding */ authenticateRpc; },
-/* harmony export */   dX: function() { return /* binding */ STATUS_RPC; },
-/* harmony export */   ys: function() { return /* binding */ MEMBERS_RPC; }
-/* harmony export */ });
-/* harmony import */ var _protobuf_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43978);
+__webpack_require__.d(__webpack_exports__, {
+Hr: function() { return /* binding */ READ_RPC; },
+Kp: function() { return /* binding */ revokeLeaseRpc; },
+XE: function() { return /* binding */ ALARMS_RPC; },
+Y8: function() { return /* binding */ decodeMessage; },
+Zt: function() { return /* binding */ authenticateRpc; },
+dX: function() { return /* binding */ STATUS_RPC; },
+ys: function() { return /* binding */ MEMBERS_RPC; }
+});
+var _protobuf_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43978);
 
 const decodeMessage = (message, schema) => {
 	const fields = (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .decodeProtobuf */ .Ke)(message);
@@ -3494,19 +3438,19 @@ const MEMBERS_RPC = {
 /***/ 64356:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $s: function() { return /* binding */ parseWritten; },
-/* harmony export */   IQ: function() { return /* binding */ putTransaction; },
-/* harmony export */   Y7: function() { return /* binding */ parsePages; },
-/* harmony export */   YZ: function() { return /* binding */ MAX_OPERATIONS; },
-/* harmony export */   aV: function() { return /* binding */ isTransactionTooLarge; },
-/* harmony export */   iD: function() { return /* binding */ pageTransaction; },
-/* harmony export */   qh: function() { return /* binding */ permissionTestTransaction; },
-/* harmony export */   t9: function() { return /* binding */ parseLeases; }
-/* harmony export */ });
-/* harmony import */ var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+__webpack_require__.d(__webpack_exports__, {
+$s: function() { return /* binding */ parseWritten; },
+IQ: function() { return /* binding */ putTransaction; },
+Y7: function() { return /* binding */ parsePages; },
+YZ: function() { return /* binding */ MAX_OPERATIONS; },
+aV: function() { return /* binding */ isTransactionTooLarge; },
+iD: function() { return /* binding */ pageTransaction; },
+qh: function() { return /* binding */ permissionTestTransaction; },
+t9: function() { return /* binding */ parseLeases; }
+});
+var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
 
 
 
@@ -3574,18 +3518,18 @@ const parseLeases = (stdout) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .a
 /***/ 70333:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ih: function() { return /* binding */ parseAuthStatus; },
-/* harmony export */   J$: function() { return /* binding */ AUTH; },
-/* harmony export */   TN: function() { return /* binding */ parseUserNames; },
-/* harmony export */   cv: function() { return /* binding */ parsePermissions; },
-/* harmony export */   kJ: function() { return /* binding */ parseRoleNames; }
-/* harmony export */ });
-/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56447);
-/* harmony import */ var _protobuf_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43978);
-/* harmony import */ var _replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-/* harmony import */ var _transactions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64356);
+__webpack_require__.d(__webpack_exports__, {
+Ih: function() { return /* binding */ parseAuthStatus; },
+J$: function() { return /* binding */ AUTH; },
+TN: function() { return /* binding */ parseUserNames; },
+cv: function() { return /* binding */ parsePermissions; },
+kJ: function() { return /* binding */ parseRoleNames; }
+});
+var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
+var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56447);
+var _protobuf_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43978);
+var _replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+var _transactions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64356);
 
 
 
@@ -3683,20 +3627,20 @@ const parsePermissions = (stdout) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__
 /***/ 77584:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E2: function() { return /* binding */ hasHadSlowSync; },
-/* harmony export */   J4: function() { return /* binding */ memberIdIn; },
-/* harmony export */   Ny: function() { return /* binding */ parseSocketRoundTrips; },
-/* harmony export */   Rh: function() { return /* binding */ DEFAULT_TIMEOUTS; },
-/* harmony export */   Ts: function() { return /* binding */ METRICS_PATTERN; },
-/* harmony export */   pP: function() { return /* binding */ timeoutsInSettings; },
-/* harmony export */   x$: function() { return /* binding */ parseVitalMetrics; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35504);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75632);
+__webpack_require__.d(__webpack_exports__, {
+E2: function() { return /* binding */ hasHadSlowSync; },
+J4: function() { return /* binding */ memberIdIn; },
+Ny: function() { return /* binding */ parseSocketRoundTrips; },
+Rh: function() { return /* binding */ DEFAULT_TIMEOUTS; },
+Ts: function() { return /* binding */ METRICS_PATTERN; },
+pP: function() { return /* binding */ timeoutsInSettings; },
+x$: function() { return /* binding */ parseVitalMetrics; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35504);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
+var _metrics_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75632);
 
 
 
@@ -3885,11 +3829,11 @@ const parseSocketRoundTrips = (text) => {
 /***/ 34293:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   K: function() { return /* binding */ commonNameOf; }
-/* harmony export */ });
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _settings_peer_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(729);
+__webpack_require__.d(__webpack_exports__, {
+K: function() { return /* binding */ commonNameOf; }
+});
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _settings_peer_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(729);
 
 
 const commonNameOf = (pem) => (0,_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameIn */ .cp)((0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(pem)?.subject ?? []);
@@ -3907,31 +3851,18 @@ __webpack_require__.d(__webpack_exports__, {
   J: function() { return /* binding */ startAfterDropIn; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
 var catalogue = __webpack_require__(15927);
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
 var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/etcd/releases/downgrade-flags.ts
 var downgrade_flags = __webpack_require__(24984);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
 var upgrade_flags = __webpack_require__(75127);
-// EXTERNAL MODULE: ./src/etcd/settings/config-keys.ts
 var config_keys = __webpack_require__(59359);
-// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
 var redact = __webpack_require__(79277);
-// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var settings_tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
 var foreign_start = __webpack_require__(55640);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/etcd/validation/validate.ts + 4 modules
 var validate = __webpack_require__(61314);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
 ;// CONCATENATED MODULE: ./src/etcd/drop-in/config-defaults.ts
 
@@ -3952,7 +3883,6 @@ const configDefaultsFor = (newFlags, { original, current }, { runningVersion, ve
 	return lacksDefaults(targetVersion) ? missing : missing.filter((flag) => isNamedIn(current.all, flag));
 };
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 ;// CONCATENATED MODULE: ./src/etcd/drop-in/local-listener.ts
 
@@ -3977,9 +3907,7 @@ const listenerEdits = (flags, isWanted, adviceSuffix = '') => {
 	return { set: [{ name, value }], findings: [] };
 };
 
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
 var upgrade_rules = __webpack_require__(77559);
-// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
 ;// CONCATENATED MODULE: ./src/etcd/drop-in/merge-overrides.ts
 
@@ -4300,19 +4228,19 @@ const startAfterDropIn = (start, dropInDir, files) => {
 /***/ 50163:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fl: function() { return /* binding */ renderDropIn; },
-/* harmony export */   w3: function() { return /* binding */ flagAsArgument; },
-/* harmony export */   zO: function() { return /* binding */ readDropIn; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
-/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-/* harmony import */ var _unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
-/* harmony import */ var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-/* harmony import */ var _unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
+__webpack_require__.d(__webpack_exports__, {
+Fl: function() { return /* binding */ renderDropIn; },
+w3: function() { return /* binding */ flagAsArgument; },
+zO: function() { return /* binding */ readDropIn; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
+var _settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+var _unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
+var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+var _unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
 
 
 
@@ -4392,15 +4320,15 @@ const commandLines = (start, { line }, overrides, { set, removed }) => {
 /***/ 6193:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Gh: function() { return /* binding */ whyKeyPairRejected; },
-/* harmony export */   IT: function() { return /* binding */ mainLoggedError; },
-/* harmony export */   Se: function() { return /* binding */ rejectedPeers; },
-/* harmony export */   rH: function() { return /* binding */ exitReasonInJournal; },
-/* harmony export */   yc: function() { return /* binding */ NO_EXIT_REASON; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Gh: function() { return /* binding */ whyKeyPairRejected; },
+IT: function() { return /* binding */ mainLoggedError; },
+Se: function() { return /* binding */ rejectedPeers; },
+rH: function() { return /* binding */ exitReasonInJournal; },
+yc: function() { return /* binding */ NO_EXIT_REASON; }
+});
 /* unused harmony export describeStartFailure */
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const START_FAILURES = {
 	200: 'it could not enter its working directory: does data-dir exist, and may its user enter it',
@@ -4657,14 +4585,14 @@ const rejectedPeers = (journal) => {
 /***/ 15927:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   MS: function() { return /* binding */ isGoFalse; },
-/* harmony export */   T2: function() { return /* binding */ clauseWithFix; },
-/* harmony export */   de: function() { return /* binding */ FLAG_CATALOGUE; },
-/* harmony export */   lS: function() { return /* binding */ isOnValue; },
-/* harmony export */   v0: function() { return /* binding */ weaknessOf; },
-/* harmony export */   vB: function() { return /* binding */ matchingRules; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+MS: function() { return /* binding */ isGoFalse; },
+T2: function() { return /* binding */ clauseWithFix; },
+de: function() { return /* binding */ FLAG_CATALOGUE; },
+lS: function() { return /* binding */ isOnValue; },
+v0: function() { return /* binding */ weaknessOf; },
+vB: function() { return /* binding */ matchingRules; }
+});
 /*
  * One record for each of etcd's flags. The releases that have a flag are not repeated here: they are in
  * flag-table.json, which `script/generate flags` makes from the binaries. The compiler asks for a record
@@ -4970,11 +4898,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: whyFlagNotInTable
 
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var environment = __webpack_require__(53903);
-// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
 var catalogue = __webpack_require__(15927);
 ;// CONCATENATED MODULE: ./src/etcd/flags/flag-table.json
 var flag_table_namespaceObject = /*#__PURE__*/JSON.parse('{"D":["3.4.23","3.5.16","3.5.30","3.5.33","3.5.37","3.6.14","3.6.15","3.6.18","3.7.1","3.7.5"],"M":{"advertise-client-urls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"auth-token":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"auth-token-ttl":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"auto-compaction-mode":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"auto-compaction-retention":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"auto-tls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"backend-batch-interval":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"backend-batch-limit":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"backend-bbolt-freelist-type":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"bcrypt-cost":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"bootstrap-defrag-threshold-megabytes":{"3.6":"3.6.14","3.7":"3.7.1"},"cert-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"cipher-suites":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"client-cert-allowed-hostname":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"client-cert-auth":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"client-cert-file":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"client-crl-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"client-key-file":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"compact-hash-check-time":{"3.6":"3.6.14","3.7":"3.7.1"},"compaction-batch-limit":{"3.6":"3.6.14","3.7":"3.7.1"},"compaction-sleep-interval":{"3.6":"3.6.14","3.7":"3.7.1"},"config-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"corrupt-check-time":{"3.6":"3.6.14","3.7":"3.7.1"},"cors":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"data-dir":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"debug":{"3.4":"3.4.23"},"discovery":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"discovery-cacert":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-cert":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-dial-timeout":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-endpoints":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-fallback":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"discovery-insecure-skip-tls-verify":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-insecure-transport":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-keepalive-time":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-keepalive-timeout":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-key":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-password":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-proxy":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"discovery-request-timeout":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-srv":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"discovery-srv-name":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"discovery-token":{"3.6":"3.6.14","3.7":"3.7.1"},"discovery-user":{"3.6":"3.6.14","3.7":"3.7.1"},"distributed-tracing-address":{"3.6":"3.6.14","3.7":"3.7.1"},"distributed-tracing-instance-id":{"3.6":"3.6.14","3.7":"3.7.1"},"distributed-tracing-sampling-rate":{"3.6":"3.6.14","3.7":"3.7.1"},"distributed-tracing-service-name":{"3.6":"3.6.14","3.7":"3.7.1"},"downgrade-check-time":{"3.6":"3.6.14","3.7":"3.7.1"},"election-timeout":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"enable-distributed-tracing":{"3.6":"3.6.14","3.7":"3.7.1"},"enable-grpc-gateway":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"enable-log-rotation":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"enable-pprof":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"enable-v2":{"3.4":"3.4.23","3.5":"3.5.16"},"experimental-backend-bbolt-freelist-type":{"3.4":"3.4.23"},"experimental-bootstrap-defrag-threshold-megabytes":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-compact-hash-check-enabled":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-compact-hash-check-time":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-compaction-batch-limit":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-compaction-sleep-interval":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-corrupt-check-time":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-distributed-tracing-address":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-distributed-tracing-instance-id":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-distributed-tracing-sampling-rate":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-distributed-tracing-service-name":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-downgrade-check-time":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-enable-distributed-tracing":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-enable-lease-checkpoint":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-enable-lease-checkpoint-persist":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-enable-v2v3":{"3.4":"3.4.23","3.5":"3.5.16"},"experimental-initial-corrupt-check":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-memory-mlock":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-peer-skip-client-san-verification":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-snapshot-catchup-entries":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-stop-grpc-service-on-defrag":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-txn-mode-write-with-shared-buffer":{"3.5":"3.5.16","3.6":"3.6.14"},"experimental-warning-apply-duration":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"experimental-warning-unary-request-duration":{"3.6":"3.6.14"},"experimental-watch-progress-notify-interval":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14"},"feature-gates":{"3.6":"3.6.14","3.7":"3.7.1"},"force-new-cluster":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"grpc-keepalive-interval":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"grpc-keepalive-min-time":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"grpc-keepalive-timeout":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"h":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"heartbeat-interval":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"help":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"host-whitelist":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"initial-advertise-peer-urls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"initial-cluster":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"initial-cluster-state":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"initial-cluster-token":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"initial-election-tick-advance":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"key-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"listen-client-http-urls":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"listen-client-urls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"listen-metrics-urls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"listen-peer-urls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"log-format":{"3.6":"3.6.14","3.7":"3.7.1"},"log-level":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"log-output":{"3.4":"3.4.23"},"log-outputs":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"log-package-levels":{"3.4":"3.4.23"},"log-rotation-config-json":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"logger":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"max-concurrent-streams":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"max-learners":{"3.6":"3.6.14","3.7":"3.7.1"},"max-request-bytes":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"max-snapshots":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"max-txn-ops":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"max-wals":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"memory-mlock":{"3.6":"3.6.14","3.7":"3.7.1"},"metrics":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"name":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-auto-tls":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-cert-allowed-cn":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-cert-allowed-hostname":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-cert-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-client-cert-auth":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-client-cert-file":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-client-key-file":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-crl-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-key-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"peer-skip-client-san-verification":{"3.6":"3.6.14","3.7":"3.7.1"},"peer-trusted-ca-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"pre-vote":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"proxy":{"3.4":"3.4.23","3.5":"3.5.16"},"proxy-dial-timeout":{"3.4":"3.4.23","3.5":"3.5.16"},"proxy-failure-wait":{"3.4":"3.4.23","3.5":"3.5.16"},"proxy-read-timeout":{"3.4":"3.4.23","3.5":"3.5.16"},"proxy-refresh-interval":{"3.4":"3.4.23","3.5":"3.5.16"},"proxy-write-timeout":{"3.4":"3.4.23","3.5":"3.5.16"},"quota-backend-bytes":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"raft-read-timeout":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"raft-write-timeout":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"self-signed-cert-validity":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"snapshot-catchup-entries":{"3.6":"3.6.14","3.7":"3.7.1"},"snapshot-count":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"socket-reuse-address":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"socket-reuse-port":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"strict-reconfig-check":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"tls-max-version":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"tls-min-version":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"trusted-ca-file":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"unsafe-no-fsync":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"v2-deprecation":{"3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"version":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"wal-dir":{"3.4":"3.4.23","3.5":"3.5.16","3.6":"3.6.14","3.7":"3.7.1"},"warning-apply-duration":{"3.6":"3.6.14","3.7":"3.7.1"},"warning-unary-request-duration":{"3.6":"3.6.14","3.7":"3.7.1"},"watch-progress-notify-interval":{"3.6":"3.6.14","3.7":"3.7.1"}}}');
@@ -5112,38 +5037,38 @@ const REMOVE_FROM_ETCD_ARGS = 'set etcd-args without that flag, or to none if th
 /***/ 25813:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $D: function() { return /* binding */ ADDRESS_PLACEHOLDER; },
-/* harmony export */   Ao: function() { return /* binding */ URL_FLAGS; },
-/* harmony export */   BI: function() { return /* binding */ inheritedSettingsOf; },
-/* harmony export */   Hv: function() { return /* binding */ splitListenUrl; },
-/* harmony export */   IX: function() { return /* binding */ isWildcardUrl; },
-/* harmony export */   Im: function() { return /* binding */ gatewayIsOff; },
-/* harmony export */   Ip: function() { return /* binding */ METRICS_PORT; },
-/* harmony export */   Sg: function() { return /* binding */ databaseQuota; },
-/* harmony export */   TL: function() { return /* binding */ TOKEN_FLAG; },
-/* harmony export */   W4: function() { return /* binding */ coversLoopback; },
-/* harmony export */   WD: function() { return /* binding */ isLoopbackMetricsUrl; },
-/* harmony export */   Yl: function() { return /* binding */ flagsToRetain; },
-/* harmony export */   _O: function() { return /* binding */ METRICS_URL; },
-/* harmony export */   iV: function() { return /* binding */ metricsPorts; },
-/* harmony export */   mR: function() { return /* binding */ memberFlags; },
-/* harmony export */   oT: function() { return /* binding */ TUNING; },
-/* harmony export */   u7: function() { return /* binding */ metricsUrlAt; },
-/* harmony export */   uE: function() { return /* binding */ PORT_PLACEHOLDER; },
-/* harmony export */   ys: function() { return /* binding */ listenPeerUrls; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$D: function() { return /* binding */ ADDRESS_PLACEHOLDER; },
+Ao: function() { return /* binding */ URL_FLAGS; },
+BI: function() { return /* binding */ inheritedSettingsOf; },
+Hv: function() { return /* binding */ splitListenUrl; },
+IX: function() { return /* binding */ isWildcardUrl; },
+Im: function() { return /* binding */ gatewayIsOff; },
+Ip: function() { return /* binding */ METRICS_PORT; },
+Sg: function() { return /* binding */ databaseQuota; },
+TL: function() { return /* binding */ TOKEN_FLAG; },
+W4: function() { return /* binding */ coversLoopback; },
+WD: function() { return /* binding */ isLoopbackMetricsUrl; },
+Yl: function() { return /* binding */ flagsToRetain; },
+_O: function() { return /* binding */ METRICS_URL; },
+iV: function() { return /* binding */ metricsPorts; },
+mR: function() { return /* binding */ memberFlags; },
+oT: function() { return /* binding */ TUNING; },
+u7: function() { return /* binding */ metricsUrlAt; },
+uE: function() { return /* binding */ PORT_PLACEHOLDER; },
+ys: function() { return /* binding */ listenPeerUrls; }
+});
 /* unused harmony exports listenMetricsUrls, retainedFlagsOf */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24984);
-/* harmony import */ var _releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
-/* harmony import */ var _settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(729);
-/* harmony import */ var _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(97918);
-/* harmony import */ var _settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-/* harmony import */ var _catalogue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15927);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24984);
+var _releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
+var _settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(729);
+var _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(97918);
+var _settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+var _catalogue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15927);
 
 
 
@@ -5319,15 +5244,15 @@ const databaseQuota = (desired, name) => {
 /***/ 61436:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AJ: function() { return /* binding */ parseGoInteger; },
-/* harmony export */   No: function() { return /* binding */ MAX_INT64; },
-/* harmony export */   PA: function() { return /* binding */ parseDurationNs; },
-/* harmony export */   Z8: function() { return /* binding */ DURATION_UNITS; },
-/* harmony export */   aH: function() { return /* binding */ parseGoBoolean; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+__webpack_require__.d(__webpack_exports__, {
+AJ: function() { return /* binding */ parseGoInteger; },
+No: function() { return /* binding */ MAX_INT64; },
+PA: function() { return /* binding */ parseDurationNs; },
+Z8: function() { return /* binding */ DURATION_UNITS; },
+aH: function() { return /* binding */ parseGoBoolean; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+var _catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
 
 
 const MAX_INT64 = 2n ** 63n - 1n;
@@ -5376,10 +5301,10 @@ const parseDurationNs = (text) => {
 /***/ 89194:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   J: function() { return /* binding */ flagsToOverride; },
-/* harmony export */   a: function() { return /* binding */ valueAfterRepeat; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+J: function() { return /* binding */ flagsToOverride; },
+a: function() { return /* binding */ valueAfterRepeat; }
+});
 const isUrlList = (name) => name.endsWith('-urls') || name === 'cors';
 const valueAfterRepeat = (before, { name, value }) => {
 	if (isUrlList(name))
@@ -5400,17 +5325,17 @@ const flagsToOverride = (before, flag) => isUrlList(flag.name) && before !== und
 /***/ 24984:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GL: function() { return /* binding */ translateIfTooNew; },
-/* harmony export */   II: function() { return /* binding */ LATER_GATES; },
-/* harmony export */   P4: function() { return /* binding */ translateForDowngrade; },
-/* harmony export */   lA: function() { return /* binding */ isTooNew; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
-/* harmony import */ var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59359);
-/* harmony import */ var _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+__webpack_require__.d(__webpack_exports__, {
+GL: function() { return /* binding */ translateIfTooNew; },
+II: function() { return /* binding */ LATER_GATES; },
+P4: function() { return /* binding */ translateForDowngrade; },
+lA: function() { return /* binding */ isTooNew; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
+var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59359);
+var _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
 
 
 
@@ -5473,11 +5398,11 @@ const translateIfTooNew = (version, flag) => (isTooNew(version, flag) && transla
 /***/ 48969:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: function() { return /* binding */ releaseWarning; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
-/* harmony import */ var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77559);
+__webpack_require__.d(__webpack_exports__, {
+S: function() { return /* binding */ releaseWarning; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77559);
 
 
 const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG';
@@ -5512,9 +5437,7 @@ __webpack_require__.d(__webpack_exports__, {
   uD: function() { return /* binding */ releaseOfDirectory; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
 ;// CONCATENATED MODULE: ./src/etcd/releases/release-digests.json
 var release_digests_namespaceObject = /*#__PURE__*/JSON.parse('{"sc":{"3.7.5":{"amd64":"c94423a71b2fd7ce4f291968ae7d7bc76194ee16b99d2d8a83001f25f64712b4","arm64":"f213bf7cad661ff125d07dae8f9453425861a214e27946eab7d71babba20b9db","ppc64le":"037bda0ae81dee584a65c874f4176a3566d24eb1d3468ad7c903888d559940fb"},"3.7.4":{"amd64":"a0d47d07d081c12611fe69dc81a16ae8dd758401c0fe3a83d508823a1dac558e","arm64":"3f5d12a3b4119141bd5bc80a0a895100d049d6c85a2c76b1bb767204a899024a","ppc64le":"2a5bbae04d5f027f51b67d4ffbc6675d580e08d61e1027c33752393c6a596148"},"3.7.3":{"amd64":"5dfa9cc3b3ce3b4b491fbcc2057d3daa166bcc6676f743fcd20f8e5760cb9775","arm64":"ce4c08f5f43d99f0d1993552ce2906829c0366077a97e5e52529337f151a29fb","ppc64le":"acf0702f8bfffbc1c7252a1d588fc243028a0665af368f4d2d32b02955a0ff32"},"3.7.2":{"amd64":"3a3679bc51a4ee9d30bccea1da7cd4fe62c6fc1d2ca1255068d2c53bf3026135","arm64":"5e3ff99d428fabfcefdc95348f6560d1efe835f7b2d1ab3334fe0831076966b7","ppc64le":"39842713685c2d33e7642be0e831d4158e3fd7022138356676c947322c0f64d3"},"3.7.1":{"amd64":"e8cd3fa8064c98137c5dbd78b76f969417ace84efb83c481041d7a52ffdd8fb9","arm64":"d7e25e08f694b6ed7792fc7b7a891fe2c3f3d3dccfe2f3bfdb1547b0eb75b6da","ppc64le":"7518b3f13963d600127c8a38f7b9a56dd8335130886df96a46c975021b33fd57"},"3.7.0":{"amd64":"b05cb07f5686dab8f9cdab89986b44f0dd24aaf5c627176aff325e21fa56f9f0","arm64":"e61a0954fe6a3003ee20f45e773e12e15c58323ea485deb8a55d065170cdafe8","ppc64le":"4e1096e501c31fae248c5004ed000959ae4a34ca4ab8d01cc7d798b97d0ca029"},"3.6.18":{"amd64":"3482439e0971c6f538b477356fc86825c3a792d2a8d5e67b15550b552e35f3cb","arm64":"99804bec39d07ab315e28e37c0428d6da995908d81b8a21a5cfd91b2f3a5c577","ppc64le":"97f713a6ab0c8be6d5537333b005fafde945dd358051a0887317202e71fd129e"},"3.6.17":{"amd64":"5c6365e03d0c81f605458f3f9a115f6daaebca08d1fb42d3ab0f1a38fd30909c","arm64":"cb49ad3c3a722957c8ddfd77870539f7db89d00c2a970c014dead2cb62792814","ppc64le":"7ff58fcefe10d4a1fe624156ad5fcc81cef54519db10d0fe4fcbfdf5f7a8fa79"},"3.6.16":{"amd64":"c8c0d96d8292ef085deabbf735e9561d3d396768e4d606df005aa25964f21911","arm64":"ad756ff27ba21e3488cfb84d00f3f4ad8d9b60a93e20f5be5b230a4aab1dc053","ppc64le":"2e78ed67f5e900f742042cf45f462e8cfa34464bc83f409715834553b3dc6c45"},"3.6.15":{"amd64":"b51d86e6bff2168de5ba8cd631c0fe6c785c7a1b32b083079f5677d6b7e2772c","arm64":"567d9b8fa9e75b349600d2b64ef9bf6bc6d512cea75a2ce1c39b1b3046131244","ppc64le":"058abb6004e03ab59166889eaaf5a56c04e5005571a491a6d8f6038c94f5b811"},"3.6.14":{"amd64":"ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5","arm64":"fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e","ppc64le":"1155c5eaff94906f138104f1df71d8c6c99e15ae24f50e5b7120bab25e5e2a1e"},"3.6.13":{"amd64":"b4928654aed84d90952620c7144555e4186d795e1e7414e65fe0cf6265fd0465","arm64":"5ab53ff70301fa9d782fa4b59fdfc1fae49ffdf427a0afb3cd313a93449800fc","ppc64le":"9ce0405b83fa4c2fb92727ab6b46f011078057b28b3381c8ec6f42697eed33bd"},"3.6.12":{"amd64":"d2564bb50b58e52fbaf3bde4a9561a1d04e20cdc761f795580e4d615d5d41355","arm64":"147afc710e164fa342ad8561bcca8903f3913bd9fb9ae0c83c857b1d868189cc","ppc64le":"2888e1a443dfe2294b463fb1e735c0e57de9dc6cd02397ce1596ddf3ba78242d"},"3.6.11":{"amd64":"8756f7a4eaf921668a83de0bf13c0f65cae9186a165696e3ae8396afe6f557ed","arm64":"5302f1a6157c34eb0568c75fba9d06da98353576df04399f08645bef634acd2d","ppc64le":"4031a332e71c263ed054a9149761d77dfd57f1bcc301b2aa0e2b1b6079af7095"},"3.6.10":{"amd64":"ed579fafab5701e3aaa95509969e7bc74776a4ae5269d32e3928408b406456ec","arm64":"e40dc34b7a512b99c651f7700c1014e9b76e02415e2e24365b248966b173524c","ppc64le":"2892716d2826deed1ea392c91651ebabe1da35c5e71964d842fdcd424adb71c1"},"3.6.9":{"amd64":"633136f13fcadac52e5c0ddcb97912643af6fcb9cb362e75774d0f96f7666396","arm64":"b51e433724325b66770019c4819d091b8965d2e81c07571a46e0619da1c8ece6","ppc64le":"bd21e07aa8f19308c96986bf9457f779ba8103a3204066bb89c8c3fb7a1e47dc"},"3.6.8":{"amd64":"cf9cfe91a4856cb90eed9c99e6aee4b708db2c7888b88a6f116281f04b0ea693","arm64":"438f56a700d17ce761510a3e63e6fa5c1d587b2dd4d7a22c179c09a649366760","ppc64le":"3b9bb486b0eb8d79b30410749ec26e174db075956c9ecb533b313b9263e7ba78"},"3.6.7":{"amd64":"cf8af880c5a01ee5363cefa14a3e0cb7e5308dcf4ed17a6973099c9a7aee5a9a","arm64":"ef5fc443cf7cc5b82738f3c28363704896551900af90a6d622cae740b5644270","ppc64le":"de3b1ed50fc8868cdd56b12b0cd81d6740bf53edbca570400a78e530e4829b7b"},"3.6.6":{"amd64":"887afaa4a99f22d802ccdfbe65730a5e79aa5c9ce2c8799c67e9d804c50ecedb","arm64":"8a15f5427c111ff4692753682374970fb68878401d946c2c28bdad6857db652f","ppc64le":"e4f528b63a731e9b96f5d10f55ce096223fb4e1bc1778aa2535a3d47e9a129e5"},"3.6.5":{"amd64":"66bad39ed920f6fc15fd74adcb8bfd38ba9a6412f8c7852d09eb11670e88cac3","arm64":"7010161787077b07de29b15b76825ceacbbcedcb77fe2e6832f509be102cab6b","ppc64le":"3cf99879c7c5b8678a0ec2edf9102b268ea934584db2850f049d89ed8e36b61c"},"3.6.4":{"amd64":"4d5f3101daa534e45ccaf3eec8d21c19b7222db377bcfd5e5a9144155238c105","arm64":"323421fa279f4f3d7da4c7f2dfa17d9e49529cb2b4cdf40899a7416bccdde42d","ppc64le":"2910fc73e42e1eeb9cc7da8080b821c7649558465e0e6122e49afce832e4b9da"},"3.6.3":{"amd64":"3f3b4aa9785d86322c50b296eebdc7a0a57b27065190154b5858bf6a7512ac10","arm64":"4b39989093699da7502d1cdd649c412055a2bddd26b3d80ed87d0db31957075c","ppc64le":"de8ee412ee2669483fd9c730e915c5bd4fe113ba33be4a70305d13ff35e1f919"},"3.6.2":{"amd64":"4b5d55d61e2218fab7c1cc1c00b341c469159ecde8cedd575fa858683f67e9f4","arm64":"79d0a2488967aa07ecfde79158b1dab458158522f834810c2827eecac4695a31","ppc64le":"bf79b9d4c7e9f86e611e73de9fe54a195bc0ad54aeb17200b1c8bda3c4119705"},"3.6.1":{"amd64":"1324664bfe56d178d1362a57462ca5a7b26a6d2cbe9e1c94b6820e32cb82d673","arm64":"5f8ed6e314df44128c218decbf0d146cf882583d05c6f6d9023ce905d232aaec","ppc64le":"bb87fcd0ea4b9fabf502703512c416ca1d9f4082679cb7f6dbc34bed3dfc13f6"},"3.6.0":{"amd64":"42305b0dcbba7b6fdff0382d0c7b99c42026c88c44847a619ab58cde216725d9","arm64":"81477b120ef66ff338fe7de63d894e5feec17e6e1f1d98507676832e089d9b58","ppc64le":"1180d06e3a3787ab65078d9a488f778a4712c59cc82d614abde80c5d06efe38f"},"3.5.37":{"amd64":"0efac60d0d5546b1745a52856fd7d3317b1485a2b5f4abbed0f45a2d39cd8974","arm64":"36cb9db788a32623dcdd2695d2f69eed46ea308907e00d37fe057710bf841aa0","ppc64le":"099e99ce21bd1475f3a87b7a29bb1b1fed5c51c4b11541518e1c02625313d92d"},"3.5.36":{"amd64":"2733753e388c044b178290dd35fb1263f919254b882f602425848b8c13b54e6d","arm64":"f1b93e5089b3f4b3e6d40b8377475e8ee675bbcc971de553daa9a79143441993","ppc64le":"106e276d733aedffdcbe41ca19ff88301a64a576b00045951da8c514be22e99c"},"3.5.35":{"amd64":"ca9f94cdc80be66923ef571d82b128819d0f5f3aa9f01522bafd991618ee29d1","arm64":"3abf150511a6f4c61996a77d32dfa0b47204c5e6b26c966af26d057116770ed7","ppc64le":"78da0a2984e364b6de5fcca501379ee727e7389682e389e359bbf41d34d29615"},"3.5.34":{"amd64":"eb10a9f3c8d547c4a76c8c39ab6bcd56e95c8da6aec86d4136e433ef6d39977b","arm64":"e08e07095a6aa670b2c93774107abcc1fe113942b175cf3e40ecdf69787ced60","ppc64le":"e987fdcc6796550caff1323428cd8cfa9f92368cd74c1785ef808270099bafa5"},"3.5.33":{"amd64":"5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95","arm64":"0764c5c0acef155f4bfa0487791cc5776adef66315bf16ec0653883bfd463a90","ppc64le":"5cb42e4533380e26c89497d898e016e8604a5f1a48bc2fb1d947194abf63842b"},"3.5.32":{"amd64":"83532f9290ee89106c4c9d0467220f65623c1faadaab800d727f7beccce4d7dd","arm64":"89f3ec49bc026c77ab5862c34f0623f09b48ec75e659082c92829669c6e36b3c","ppc64le":"fdf4f4878c23f16982cf38e5d9994f30808807613105c5fed1b1a70da089b076"},"3.5.31":{"amd64":"e76b75c73b10196dfeb1c52fcdf9f4014e51f3082f65f28fb2e69a7bec1f916b","arm64":"1fc441acb75486c076db0900470b18da61ee529a5d54df7c619dfc12dd13b984","ppc64le":"adf8f35410b6e95ad988cb31c61dcac37363dc2fe1beaa7bb7f9cba3a4dec67f"},"3.5.30":{"amd64":"a495115162845640be08c6cda069ff961260dbced53207c5a83b1b006ff2ea8e","arm64":"4d19473d2567a58e1dbf556e0813b91d506666e58d23bfd5370660c67639eb5e","ppc64le":"5f5412fb68aa87df05c5c6e75ffca458ee43e00f23ae43122e81201eaf0187fc"},"3.5.29":{"amd64":"7692f812db0bfeee3a731c45046864cf729e552bad82ce7cb5b507053d033267","arm64":"10817d916de91fdab373947977682e083f0a1ac7f37650c1b690c2a746e4c269","ppc64le":"3c198d0a0a5e76c0828568c34c1b8811c29830ca62c64043e18474b2625ecadb"},"3.5.28":{"amd64":"e11b6fab2ffbf0a1d6ee8f6227594045a19e0974ec779c42b8b5bb1942b2abe0","arm64":"779a741604d2ff45240b277812f6c300bca71754adfd8de1436a3f2df3a18e67","ppc64le":"f928b7f0e615d8125640c0840121ad0001d0736531fd0b95ad24514a8ce0ba3b"},"3.5.27":{"amd64":"0aad9a9e4e0817a021e933f9806a2b2960a62f949ad5a3d6436d8886945cb1bc","arm64":"1277309f540c5a0329c428f95455c9f76d24f768c8d28fd2753e891c379053fa","ppc64le":"b41d488dcd579e780f49f5bd747e9386e17e1376ffb77bfff061f7944818a678"},"3.5.26":{"amd64":"0a682a91201dc8351d507210bc30b021a11e254eab806f03224b51e8fad29abb","arm64":"93ac1667df0e178ea6d152476ce4088df4075604fe4bc7f85f4719e863cd030b","ppc64le":"9678ddaced9fcd4878b76b0b76c9c2a3638a70bdc362c9f4cb25ecc48de2c6d3"},"3.5.25":{"amd64":"168af82b59772e1811a9af7b358d42f5c6df44e0d9767afb006ecf12c4bbd607","arm64":"419dce0b679df31cc45201ef2449b7a6a48e9d241af01741957c9ac86a35badc","ppc64le":"0dee64e99a43a06dd9541a40a18b52c7309eb1682a2a32740d4bdf358296c007"},"3.5.24":{"amd64":"042497e2ddcee06f22e5d486d81f58affa26b53ee423e2a6aaca3d3ea98c8191","arm64":"efc01f6b3fbef0f000cb53bcad4845c116d7fdd8769ca39d9c40d2fe4d2e509f","ppc64le":"4b252266a59a00c0f608f481c836fb469d2cd0f60ecbc119c4f1fe0611910ab1"},"3.5.23":{"amd64":"8b50d62d38cb2de005b42227dd14b33f6e01758970f248f9257789ecfaf634c9","arm64":"d95118595a9556a29775f99c1ef2ee16f6be113df76b7178643a2bfd6a6f37c3","ppc64le":"9b9caa29715f387633c6f3639efd3b85284665f7e8632551c904c9859edbb7a8"},"3.5.22":{"amd64":"20174ab70a6f3df94da13ecac4610f42c47d25af82426f21c112c2c841ec499a","arm64":"22aca5a253c4a9f2850300b0a1dd209587586ff0e985f5cb1c34e9e5edc07848","ppc64le":"4dbe98bf5fd82a0f9295bd7ab47429381ab0a80f1e83861c50b01452fa515353"},"3.5.21":{"amd64":"adddda4b06718e68671ffabff2f8cee48488ba61ad82900e639d108f2148501c","arm64":"95bf6918623a097c0385b96f139d90248614485e781ec9bee4768dbb6c79c53f","ppc64le":"6fb6ecb3d1b331eb177dc610a8efad3aceb1f836d6aeb439ba0bfac5d5c2a38c"},"3.5.20":{"amd64":"9ac85616fb8c0e45f485074dde0258ca2b7b42f1dd5320821af5a8b66daf7072","arm64":"f034232e6fb64b0d89c45fd78b8b4c3e9fb8d69605dddddcdebf5d7cd96a1531","ppc64le":"563bdac64fc92442cf366c02294dff1cbbd3885a86dbcf7f2e87d9388c3b3223"},"3.5.19":{"amd64":"16ae742def5f330800590e8d505d72830a3b0b7012e559e6bd76f0bc9864bf42","arm64":"a786fd2c92c3c0404586ffedf1b318e4944a17aefed1fa6566f5712ddb8359ad","ppc64le":"cc8651929f4d5794892eeeabf612a243ea6233125bc5f8b0f711118736e2710f"},"3.5.18":{"amd64":"6ddde039a7a506badf34e7edfb38e1ea90e36f05c8cfceba602045df623d86fa","arm64":"c2bcaf465537d6d47c8bb82a69e31f786f32257050e3bca445bc4e63479ec714","ppc64le":"ad90260978a9a94572c8aedfa3c4ab225a451e84ab01a1df35e4124863672999"},"3.5.17":{"amd64":"eff6ac621d41711085d0f38fab17d8fa3705f6326c3ff11301a1f5a71fc94edd","arm64":"7d717a62520bf39fa1115dfbb1df79479ff74b5eda0914f4132bfa60a48b9549","ppc64le":"5c737b586a1ebcc12bf0d68a2b56583764f4aba82ab4934629626da93d4a9ecc"},"3.5.16":{"amd64":"b414b27a5ad05f7cb01395c447c85d3227e3fb1c176e51757a283b817f645ccc","arm64":"8e68c55e6d72b791a9e98591c755af36f6f55aa9eca63767822cd8a3817fdb23","ppc64le":"33322806f4a2aa3d4947a4d42ec6a120296535e7f00e2f9d74e515e9386333e0"},"3.5.15":{"amd64":"3f6b48d8c2844699f2b19c1880508ecf63e1489769ed37ebb97495d5cd848a89","arm64":"5aa28b435edb1f22bf6455f754e16a13e3e4eb1ad8fc7c22ad47aa8e722febf2","ppc64le":"6512f7308a0d0af7c9bb46bca1c4f4e816304304d838d1045ae21d9772c5490e"},"3.5.14":{"amd64":"b0b34298f53f6830f08e7ddc57fc74dc45563216a66e94d9e6b0b9e0b0281b34","arm64":"90510c79c4aae3c3313691f5770fc53b3ac883338fc0254bf8d22460acd3c19d","ppc64le":"01681d4d33bba5130c9cffca42c35b0f68e0d991b0b4ee65dab6fd36568d4fee"},"3.5.13":{"amd64":"31e6fcbee0e8c3df27cf1ba69b522e338377f5ed6447f5d05700aee367f3b7e7","arm64":"2854993bf622764ccdeb7a146fae2965cb0fcba93c5c8f391e0d5f153c8a7a02","ppc64le":"f372b524e2c118dbb0dbe1097474a072fc93bc30da65efa92999137303bcd9a7"},"3.5.12":{"amd64":"f2ff0cb43ce119f55a85012255609b61c64263baea83aa7c8e6846c0938adca5","arm64":"31f30c01918771ece28d6e553e0f33be9483ced989896ecf6bbe1edb07786141","ppc64le":"ebd8060508d572678d8d1e4f90f87863e3a6cfcba856ceca32379b03251c0597"},"3.5.11":{"amd64":"e256885e753dc99001335e099d3c2eb8cf21a865a087ee4d7e3665752ae5929a","arm64":"6edf0cddc8fa2d7674129abe2e44d5a37cc3a6e3b500c13c6cbc2ed2ecf08bf4","ppc64le":"a2e70b291811fa8ccc34cc7d297bf7d31e3af790bc31e54cad034a49e9db2eb7"},"3.5.10":{"amd64":"26e90d024fa2310bc52bb40e7f2132e81640b55f8fc446c00ae07e30af2a44fd","arm64":"ff74a6018d9b2a1320bff30e5a11b4f2f5c2a3d147df8a8bad53c01b9f800ee1","ppc64le":"10cd8e4ecf6718b9712bf2edfac2e4924d7f21dbe58d368e6e10578c85bd8c01"},"3.5.9":{"amd64":"d59017044eb776597eca480432081c5bb26f318ad292967029af1f62b588b042","arm64":"bb201c106a61bbab59e2d9f37f4bdff99d50201f513c66b4578741eab581fb28","ppc64le":"551539ebb344ebdc77f170ea51512a6cda35877ffdcbd8b3316b2495a8b2bd87"},"3.5.8":{"amd64":"d4c1b8d90ad53658f12ffc293afc5694b7bc6cb093af609188649a799e1cc8dc","arm64":"3f4441b293a2d0d4d2f8b2cd9504376e15818f7b865ef4b436e8e6f865f895ff","ppc64le":"20e28302c1424b1a3daf7d817f2662e4c64e395a82765d1696cb53cb6bc37a4e"},"3.5.7":{"amd64":"a43119af79c592a874e8f59c4f23832297849d0c479338f9df36e196b86bc396","arm64":"1a35314900da7db006b198dd917e923459b462128101736c63a3cda57ecdbf51","ppc64le":"e861aa6acd4d326ec01bfa06fffb80d33f3f8c26e0eb8b73e4424578d149bd04"},"3.5.6":{"amd64":"4db32e3bc06dd0999e2171f76a87c1cffed8369475ec7aa7abee9023635670fb","arm64":"888e25c9c94702ac1254c7655709b44bb3711ebaabd3cb05439f3dd1f2b51a87","ppc64le":"e235cb885996b8aac133975e0077eaf0a2f8dc7062ad052fa7395668a365906b"}}}');
@@ -5576,18 +5499,18 @@ const RECOMMENDED_VERSION = '3.6.18';
 /***/ 75127:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Lb: function() { return /* binding */ TEMPORARY_SNAPSHOT_COUNT; },
-/* harmony export */   Td: function() { return /* binding */ isRemovedFlag; },
-/* harmony export */   Y: function() { return /* binding */ isAlreadySetIn; },
-/* harmony export */   bE: function() { return /* binding */ translateFlag; },
-/* harmony export */   h2: function() { return /* binding */ gateName; },
-/* harmony export */   kz: function() { return /* binding */ successorOf; },
-/* harmony export */   tw: function() { return /* binding */ FEATURE_GATES_FLAG; },
-/* harmony export */   vd: function() { return /* binding */ UNUSED_BY_MEMBERS; }
-/* harmony export */ });
-/* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78766);
-/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
+__webpack_require__.d(__webpack_exports__, {
+Lb: function() { return /* binding */ TEMPORARY_SNAPSHOT_COUNT; },
+Td: function() { return /* binding */ isRemovedFlag; },
+Y: function() { return /* binding */ isAlreadySetIn; },
+bE: function() { return /* binding */ translateFlag; },
+h2: function() { return /* binding */ gateName; },
+kz: function() { return /* binding */ successorOf; },
+tw: function() { return /* binding */ FEATURE_GATES_FLAG; },
+vd: function() { return /* binding */ UNUSED_BY_MEMBERS; }
+});
+var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78766);
+var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
 
 
 const FEATURE_GATES_FLAG = 'feature-gates';
@@ -5630,15 +5553,15 @@ const translateFlag = (version, { name, value }) => {
 /***/ 77559:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Gd: function() { return /* binding */ BEST_PATCH; },
-/* harmony export */   Nz: function() { return /* binding */ oldWalObstacle; },
-/* harmony export */   R3: function() { return /* binding */ BAD_RELEASES; },
-/* harmony export */   Wj: function() { return /* binding */ missingFixes; },
-/* harmony export */   YK: function() { return /* binding */ MINOR_UPGRADES; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Gd: function() { return /* binding */ BEST_PATCH; },
+Nz: function() { return /* binding */ oldWalObstacle; },
+R3: function() { return /* binding */ BAD_RELEASES; },
+Wj: function() { return /* binding */ missingFixes; },
+YK: function() { return /* binding */ MINOR_UPGRADES; }
+});
 /* unused harmony export FIXES */
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
 
 const FIXES = [
 	{
@@ -5781,22 +5704,22 @@ const oldWalObstacle = ({ oldWal }, release) => {
 /***/ 74593:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   dJ: function() { return /* binding */ hasOnlyLoggedV2Data; },
-/* harmony export */   l2: function() { return /* binding */ checkUpgrade; },
-/* harmony export */   pL: function() { return /* binding */ BUMPS_SINCE; },
-/* harmony export */   qK: function() { return /* binding */ canBumpRevision; },
-/* harmony export */   yV: function() { return /* binding */ pathBetween; },
-/* harmony export */   yz: function() { return /* binding */ describePointOfNoReturn; },
-/* harmony export */   zb: function() { return /* binding */ hasV2DataInStore; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+dJ: function() { return /* binding */ hasOnlyLoggedV2Data; },
+l2: function() { return /* binding */ checkUpgrade; },
+pL: function() { return /* binding */ BUMPS_SINCE; },
+qK: function() { return /* binding */ canBumpRevision; },
+yV: function() { return /* binding */ pathBetween; },
+yz: function() { return /* binding */ describePointOfNoReturn; },
+zb: function() { return /* binding */ hasV2DataInStore; }
+});
 /* unused harmony export checkV2Data */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
-/* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _release_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20532);
-/* harmony import */ var _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77559);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
+var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+var _release_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20532);
+var _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77559);
 
 
 
@@ -6023,13 +5946,13 @@ const canBumpRevision = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_M
 /***/ 5389:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Nv: function() { return /* binding */ YAML_OPTIONS; },
-/* harmony export */   Ze: function() { return /* binding */ configFile; },
-/* harmony export */   h4: function() { return /* binding */ isNestedTooDeeply; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _yaml_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90851);
+__webpack_require__.d(__webpack_exports__, {
+Nv: function() { return /* binding */ YAML_OPTIONS; },
+Ze: function() { return /* binding */ configFile; },
+h4: function() { return /* binding */ isNestedTooDeeply; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+var _yaml_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90851);
 
 
 const GROUPS = {
@@ -6107,20 +6030,20 @@ const NULL = /^(?:|~|null|Null|NULL)$/;
 /***/ 59359:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   VG: function() { return /* binding */ configDefaultsNeededBy; },
-/* harmony export */   f1: function() { return /* binding */ isBooleanFlag; },
-/* harmony export */   ij: function() { return /* binding */ canonicalValue; },
-/* harmony export */   kJ: function() { return /* binding */ editConfigText; },
-/* harmony export */   oL: function() { return /* binding */ flagValueType; },
-/* harmony export */   tO: function() { return /* binding */ flagsInConfig; },
-/* harmony export */   vR: function() { return /* binding */ whyNotInConfigFile; }
-/* harmony export */ });
-/* harmony import */ var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _flags_go_syntax_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61436);
-/* harmony import */ var _config_file_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5389);
-/* harmony import */ var _peer_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(729);
-/* harmony import */ var _yaml_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90851);
+__webpack_require__.d(__webpack_exports__, {
+VG: function() { return /* binding */ configDefaultsNeededBy; },
+f1: function() { return /* binding */ isBooleanFlag; },
+ij: function() { return /* binding */ canonicalValue; },
+kJ: function() { return /* binding */ editConfigText; },
+oL: function() { return /* binding */ flagValueType; },
+tO: function() { return /* binding */ flagsInConfig; },
+vR: function() { return /* binding */ whyNotInConfigFile; }
+});
+var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+var _flags_go_syntax_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61436);
+var _config_file_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5389);
+var _peer_names_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(729);
+var _yaml_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90851);
 
 
 
@@ -6258,23 +6181,23 @@ const configDefaultsNeededBy = ({ name, value }) => value === '' || (0,_flags_ca
 /***/ 53903:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Sz: function() { return /* binding */ formatVariable; },
-/* harmony export */   bC: function() { return /* binding */ specifiersIn; },
-/* harmony export */   bD: function() { return /* binding */ PROXY_VARIABLES; },
-/* harmony export */   fZ: function() { return /* binding */ nextStartVariables; },
-/* harmony export */   iJ: function() { return /* binding */ proxyFor; },
-/* harmony export */   oC: function() { return /* binding */ variableForFlag; },
-/* harmony export */   oE: function() { return /* binding */ flagForVariable; },
-/* harmony export */   vO: function() { return /* binding */ processVariables; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Sz: function() { return /* binding */ formatVariable; },
+bC: function() { return /* binding */ specifiersIn; },
+bD: function() { return /* binding */ PROXY_VARIABLES; },
+fZ: function() { return /* binding */ nextStartVariables; },
+iJ: function() { return /* binding */ proxyFor; },
+oC: function() { return /* binding */ variableForFlag; },
+oE: function() { return /* binding */ flagForVariable; },
+vO: function() { return /* binding */ processVariables; }
+});
 /* unused harmony export environmentFile */
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23626);
-/* harmony import */ var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
-/* harmony import */ var _redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
+var _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23626);
+var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+var _redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
 
 
 
@@ -6403,20 +6326,20 @@ const loopbackNetworks = () => [makeNetwork('127.0.0.0', 8), makeNetwork('::1')]
 /***/ 87357:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GJ: function() { return /* binding */ socketsIn; },
-/* harmony export */   SW: function() { return /* binding */ isEveryAddress; },
-/* harmony export */   YR: function() { return /* binding */ servesClientsWithTls; },
-/* harmony export */   l3: function() { return /* binding */ usesAutoTls; },
-/* harmony export */   mg: function() { return /* binding */ socketsOf; },
-/* harmony export */   pM: function() { return /* binding */ compareWithSettings; },
-/* harmony export */   pY: function() { return /* binding */ misadvertisedUrls; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
-/* harmony import */ var _config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
-/* harmony import */ var _quota_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(97918);
+__webpack_require__.d(__webpack_exports__, {
+GJ: function() { return /* binding */ socketsIn; },
+SW: function() { return /* binding */ isEveryAddress; },
+YR: function() { return /* binding */ servesClientsWithTls; },
+l3: function() { return /* binding */ usesAutoTls; },
+mg: function() { return /* binding */ socketsOf; },
+pM: function() { return /* binding */ compareWithSettings; },
+pY: function() { return /* binding */ misadvertisedUrls; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
+var _config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
+var _quota_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(97918);
 
 
 
@@ -6505,20 +6428,20 @@ const usesAutoTls = (settings, name) => (0,_config_keys_js__WEBPACK_IMPORTED_MOD
 /***/ 729:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DR: function() { return /* binding */ NAME_LISTS_SINCE; },
-/* harmony export */   Dz: function() { return /* binding */ ALLOWED_CN; },
-/* harmony export */   H1: function() { return /* binding */ ALLOWED_HOSTNAME; },
-/* harmony export */   Nd: function() { return /* binding */ admitsNameExplicitly; },
-/* harmony export */   Sj: function() { return /* binding */ IMPERSONATES_MEMBER; },
-/* harmony export */   Wl: function() { return /* binding */ isValidAllowedCn; },
-/* harmony export */   Xm: function() { return /* binding */ allowedCnValue; },
-/* harmony export */   cp: function() { return /* binding */ commonNameIn; },
-/* harmony export */   i4: function() { return /* binding */ admitsName; },
-/* harmony export */   qb: function() { return /* binding */ supportsAllowedCnList; },
-/* harmony export */   wV: function() { return /* binding */ clientsNamed; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
+__webpack_require__.d(__webpack_exports__, {
+DR: function() { return /* binding */ NAME_LISTS_SINCE; },
+Dz: function() { return /* binding */ ALLOWED_CN; },
+H1: function() { return /* binding */ ALLOWED_HOSTNAME; },
+Nd: function() { return /* binding */ admitsNameExplicitly; },
+Sj: function() { return /* binding */ IMPERSONATES_MEMBER; },
+Wl: function() { return /* binding */ isValidAllowedCn; },
+Xm: function() { return /* binding */ allowedCnValue; },
+cp: function() { return /* binding */ commonNameIn; },
+i4: function() { return /* binding */ admitsName; },
+qb: function() { return /* binding */ supportsAllowedCnList; },
+wV: function() { return /* binding */ clientsNamed; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
 
 const ALLOWED_CN = 'peer-cert-allowed-cn';
 const ALLOWED_HOSTNAME = 'peer-cert-allowed-hostname';
@@ -6538,12 +6461,12 @@ const clientsNamed = (clients, names) => clients.filter(({ name, usesPassword })
 /***/ 97918:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EM: function() { return /* binding */ QUOTA_FLAG; },
-/* harmony export */   Sv: function() { return /* binding */ quotaFor; },
-/* harmony export */   h8: function() { return /* binding */ quotaInSettings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90672);
+__webpack_require__.d(__webpack_exports__, {
+EM: function() { return /* binding */ QUOTA_FLAG; },
+Sv: function() { return /* binding */ quotaFor; },
+h8: function() { return /* binding */ quotaInSettings; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90672);
 
 const QUOTA_FLAG = 'quota-backend-bytes';
 const DEFAULT_QUOTA = 2 * 1024 ** 3;
@@ -6559,15 +6482,15 @@ const quotaInSettings = (settings) => {
 /***/ 79277:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FI: function() { return /* binding */ redactValue; },
-/* harmony export */   Lt: function() { return /* binding */ redactConfigLines; },
-/* harmony export */   Rd: function() { return /* binding */ redactText; },
-/* harmony export */   a6: function() { return /* binding */ NOT_SHOWN; },
-/* harmony export */   tS: function() { return /* binding */ isSecretVariable; },
-/* harmony export */   x: function() { return /* binding */ redactUnitLines; }
-/* harmony export */ });
-/* harmony import */ var _config_file_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5389);
+__webpack_require__.d(__webpack_exports__, {
+FI: function() { return /* binding */ redactValue; },
+Lt: function() { return /* binding */ redactConfigLines; },
+Rd: function() { return /* binding */ redactText; },
+a6: function() { return /* binding */ NOT_SHOWN; },
+tS: function() { return /* binding */ isSecretVariable; },
+x: function() { return /* binding */ redactUnitLines; }
+});
+var _config_file_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5389);
 
 const NOT_SHOWN = '(not shown)';
 const SECRET_SETTING = /^(?:Environment|SetCredential|SetCredentialEncrypted)$/;
@@ -6642,35 +6565,35 @@ const redactLine = (text) => text.trim() === '' ? text : text.slice(0, text.leng
 /***/ 42445:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ag: function() { return /* binding */ listensAt; },
-/* harmony export */   D2: function() { return /* binding */ atCurrentAddress; },
-/* harmony export */   Mo: function() { return /* binding */ resolveSettings; },
-/* harmony export */   OJ: function() { return /* binding */ listensForPeersOf; },
-/* harmony export */   P5: function() { return /* binding */ settingsInConfig; },
-/* harmony export */   T7: function() { return /* binding */ currentFlags; },
-/* harmony export */   TX: function() { return /* binding */ mergeRepeated; },
-/* harmony export */   WO: function() { return /* binding */ execStart; },
-/* harmony export */   Xd: function() { return /* binding */ knownSettings; },
-/* harmony export */   Ys: function() { return /* binding */ unitSettings; },
-/* harmony export */   bQ: function() { return /* binding */ parseFlags; },
-/* harmony export */   jA: function() { return /* binding */ isPositional; },
-/* harmony export */   jH: function() { return /* binding */ memoizeByObject; },
-/* harmony export */   kc: function() { return /* binding */ groupValues; },
-/* harmony export */   nK: function() { return /* binding */ atAddressIn; },
-/* harmony export */   t: function() { return /* binding */ runningSettings; },
-/* harmony export */   xw: function() { return /* binding */ serviceSettings; },
-/* harmony export */   z1: function() { return /* binding */ isAtAddressesOf; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
-/* harmony import */ var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
-/* harmony import */ var _config_keys_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59359);
-/* harmony import */ var _environment_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53903);
-/* harmony import */ var _quota_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97918);
+__webpack_require__.d(__webpack_exports__, {
+Ag: function() { return /* binding */ listensAt; },
+D2: function() { return /* binding */ atCurrentAddress; },
+Mo: function() { return /* binding */ resolveSettings; },
+OJ: function() { return /* binding */ listensForPeersOf; },
+P5: function() { return /* binding */ settingsInConfig; },
+T7: function() { return /* binding */ currentFlags; },
+TX: function() { return /* binding */ mergeRepeated; },
+WO: function() { return /* binding */ execStart; },
+Xd: function() { return /* binding */ knownSettings; },
+Ys: function() { return /* binding */ unitSettings; },
+bQ: function() { return /* binding */ parseFlags; },
+jA: function() { return /* binding */ isPositional; },
+jH: function() { return /* binding */ memoizeByObject; },
+kc: function() { return /* binding */ groupValues; },
+nK: function() { return /* binding */ atAddressIn; },
+t: function() { return /* binding */ runningSettings; },
+xw: function() { return /* binding */ serviceSettings; },
+z1: function() { return /* binding */ isAtAddressesOf; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
+var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+var _config_keys_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59359);
+var _environment_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53903);
+var _quota_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97918);
 
 
 
@@ -6860,29 +6783,29 @@ const hostAndPort = (url) => {
 /***/ 16887:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $W: function() { return /* binding */ keepsAddresses; },
-/* harmony export */   Gc: function() { return /* binding */ clientCertAuthFindings; },
-/* harmony export */   Iz: function() { return /* binding */ peerCertificateUsages; },
-/* harmony export */   Ku: function() { return /* binding */ portsWithoutCertificate; },
-/* harmony export */   Vr: function() { return /* binding */ withoutPlainUrls; },
-/* harmony export */   W_: function() { return /* binding */ hasClientCertAuth; },
-/* harmony export */   Y6: function() { return /* binding */ mergeTlsRequests; },
-/* harmony export */   bv: function() { return /* binding */ urlsInEffect; },
-/* harmony export */   d1: function() { return /* binding */ servesWithAutoTls; },
-/* harmony export */   e$: function() { return /* binding */ TLS_STEPS; },
-/* harmony export */   fl: function() { return /* binding */ listenersBesideMutualTls; },
-/* harmony export */   hP: function() { return /* binding */ tlsEdits; },
-/* harmony export */   ms: function() { return /* binding */ lacksTlsStep; },
-/* harmony export */   p_: function() { return /* binding */ servesPlainClients; },
-/* harmony export */   tD: function() { return /* binding */ listensOnlyPlain; },
-/* harmony export */   ys: function() { return /* binding */ servesPlainPeers; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
+__webpack_require__.d(__webpack_exports__, {
+$W: function() { return /* binding */ keepsAddresses; },
+Gc: function() { return /* binding */ clientCertAuthFindings; },
+Iz: function() { return /* binding */ peerCertificateUsages; },
+Ku: function() { return /* binding */ portsWithoutCertificate; },
+Vr: function() { return /* binding */ withoutPlainUrls; },
+W_: function() { return /* binding */ hasClientCertAuth; },
+Y6: function() { return /* binding */ mergeTlsRequests; },
+bv: function() { return /* binding */ urlsInEffect; },
+d1: function() { return /* binding */ servesWithAutoTls; },
+e$: function() { return /* binding */ TLS_STEPS; },
+fl: function() { return /* binding */ listenersBesideMutualTls; },
+hP: function() { return /* binding */ tlsEdits; },
+ms: function() { return /* binding */ lacksTlsStep; },
+p_: function() { return /* binding */ servesPlainClients; },
+tD: function() { return /* binding */ listensOnlyPlain; },
+ys: function() { return /* binding */ servesPlainPeers; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+var _in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
 
 
 
@@ -6991,9 +6914,9 @@ const withoutPlainUrls = ({ name, value }) => {
 /***/ 90851:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   o: function() { return /* binding */ yaml; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+o: function() { return /* binding */ yaml; }
+});
 let library;
 // eslint-disable-next-line @typescript-eslint/no-require-imports -- import() is asynchronous
 const yaml = () => (library ??= __webpack_require__(38815));
@@ -7004,10 +6927,10 @@ const yaml = () => (library ??= __webpack_require__(38815));
 /***/ 42801:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   U: function() { return /* binding */ byteOrderOf; },
-/* harmony export */   h: function() { return /* binding */ byteOrderMismatch; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+U: function() { return /* binding */ byteOrderOf; },
+h: function() { return /* binding */ byteOrderMismatch; }
+});
 const ORDERS = [
 	{
 		isBigEndian: false,
@@ -7035,23 +6958,23 @@ const byteOrderMismatch = (isBigEndian, machine) => machine === '' || isBigEndia
 /***/ 49830:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C7: function() { return /* binding */ parseSnapshotStatus; },
-/* harmony export */   YZ: function() { return /* binding */ showsDamagedData; },
-/* harmony export */   aN: function() { return /* binding */ snapshotName; },
-/* harmony export */   cJ: function() { return /* binding */ parseV2Check; },
-/* harmony export */   i6: function() { return /* binding */ checkV2Store; },
-/* harmony export */   rt: function() { return /* binding */ computeClusterId; },
-/* harmony export */   up: function() { return /* binding */ bootstrapMemberId; },
-/* harmony export */   xL: function() { return /* binding */ snapshotStatus; },
-/* harmony export */   xz: function() { return /* binding */ snapshotTool; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+C7: function() { return /* binding */ parseSnapshotStatus; },
+YZ: function() { return /* binding */ showsDamagedData; },
+aN: function() { return /* binding */ snapshotName; },
+cJ: function() { return /* binding */ parseV2Check; },
+i6: function() { return /* binding */ checkV2Store; },
+rt: function() { return /* binding */ computeClusterId; },
+up: function() { return /* binding */ bootstrapMemberId; },
+xL: function() { return /* binding */ snapshotStatus; },
+xz: function() { return /* binding */ snapshotTool; }
+});
 /* unused harmony export snapshotPrefix */
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
-/* harmony import */ var _api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+var _api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
 
 
 
@@ -7140,17 +7063,17 @@ const parseV2Check = (result) => {
 /***/ 56555:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IQ: function() { return /* binding */ membersInDatabase; },
-/* harmony export */   SY: function() { return /* binding */ readDatabase; },
-/* harmony export */   er: function() { return /* binding */ isDowngradeEnabledIn; },
-/* harmony export */   hj: function() { return /* binding */ authenticationInDatabase; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _api_replies_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43941);
-/* harmony import */ var _byte_order_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42801);
+__webpack_require__.d(__webpack_exports__, {
+IQ: function() { return /* binding */ membersInDatabase; },
+SY: function() { return /* binding */ readDatabase; },
+er: function() { return /* binding */ isDowngradeEnabledIn; },
+hj: function() { return /* binding */ authenticationInDatabase; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+var _api_replies_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43941);
+var _byte_order_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42801);
 
 
 
@@ -7310,23 +7233,23 @@ const parseConfState = (value) => {
 /***/ 38177:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Lq: function() { return /* binding */ HEAD_BYTES; },
-/* harmony export */   PA: function() { return /* binding */ describePacking; },
-/* harmony export */   S8: function() { return /* binding */ scanSnapshot; },
-/* harmony export */   Ui: function() { return /* binding */ isBigEndianSnapshot; },
-/* harmony export */   YP: function() { return /* binding */ ANOTHER_COPY; },
-/* harmony export */   bp: function() { return /* binding */ packingOf; },
-/* harmony export */   eV: function() { return /* binding */ snapshotFileProblem; },
-/* harmony export */   fs: function() { return /* binding */ UNPACK_FIRST_ADVICE; },
-/* harmony export */   hr: function() { return /* binding */ hasDigestBySize; },
-/* harmony export */   u$: function() { return /* binding */ minorOfDatabase; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
-/* harmony import */ var _byte_order_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42801);
-/* harmony import */ var _database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
+__webpack_require__.d(__webpack_exports__, {
+Lq: function() { return /* binding */ HEAD_BYTES; },
+PA: function() { return /* binding */ describePacking; },
+S8: function() { return /* binding */ scanSnapshot; },
+Ui: function() { return /* binding */ isBigEndianSnapshot; },
+YP: function() { return /* binding */ ANOTHER_COPY; },
+bp: function() { return /* binding */ packingOf; },
+eV: function() { return /* binding */ snapshotFileProblem; },
+fs: function() { return /* binding */ UNPACK_FIRST_ADVICE; },
+hr: function() { return /* binding */ hasDigestBySize; },
+u$: function() { return /* binding */ minorOfDatabase; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
+var _byte_order_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42801);
+var _database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
 
 
 
@@ -7449,19 +7372,19 @@ const scanSnapshot = async (head, chunks) => {
 /***/ 47348:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PA: function() { return /* binding */ membersInSnapshot; },
-/* harmony export */   R0: function() { return /* binding */ lastWalEntry; },
-/* harmony export */   Yw: function() { return /* binding */ peerUrlsInLogEntry; },
-/* harmony export */   Zz: function() { return /* binding */ snapshotIndex; },
-/* harmony export */   _6: function() { return /* binding */ recordsInWalTail; },
-/* harmony export */   h8: function() { return /* binding */ walIdentity; },
-/* harmony export */   o8: function() { return /* binding */ parseConfigSwitch; },
-/* harmony export */   vG: function() { return /* binding */ peerUrlsInRaftSnapshot; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
-/* harmony import */ var _api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43978);
-/* harmony import */ var _api_replies_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43941);
+__webpack_require__.d(__webpack_exports__, {
+PA: function() { return /* binding */ membersInSnapshot; },
+R0: function() { return /* binding */ lastWalEntry; },
+Yw: function() { return /* binding */ peerUrlsInLogEntry; },
+Zz: function() { return /* binding */ snapshotIndex; },
+_6: function() { return /* binding */ recordsInWalTail; },
+h8: function() { return /* binding */ walIdentity; },
+o8: function() { return /* binding */ parseConfigSwitch; },
+vG: function() { return /* binding */ peerUrlsInRaftSnapshot; }
+});
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+var _api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43978);
+var _api_replies_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43941);
 
 
 
@@ -7587,18 +7510,18 @@ const decodeIdentity = (metadata) => {
 /***/ 55640:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cg: function() { return /* binding */ unquoteUnitWord; },
-/* harmony export */   UA: function() { return /* binding */ foreignSettings; },
-/* harmony export */   Wn: function() { return /* binding */ DROP_IN; },
-/* harmony export */   ZX: function() { return /* binding */ execStartFlags; },
-/* harmony export */   bA: function() { return /* binding */ isOurOverrideFile; },
-/* harmony export */   fV: function() { return /* binding */ CONFIG_COPY; },
-/* harmony export */   oy: function() { return /* binding */ parseStartLine; }
-/* harmony export */ });
-/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+__webpack_require__.d(__webpack_exports__, {
+Cg: function() { return /* binding */ unquoteUnitWord; },
+UA: function() { return /* binding */ foreignSettings; },
+Wn: function() { return /* binding */ DROP_IN; },
+ZX: function() { return /* binding */ execStartFlags; },
+bA: function() { return /* binding */ isOurOverrideFile; },
+fV: function() { return /* binding */ CONFIG_COPY; },
+oy: function() { return /* binding */ parseStartLine; }
+});
+var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
+var _settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 
 
 
@@ -7720,19 +7643,19 @@ const foreignSettings = (start, { units, configs = [] } = start) => {
 /***/ 59164:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IW: function() { return /* binding */ UNKNOWN_LOCATIONS; },
-/* harmony export */   Ij: function() { return /* binding */ etcdCommand; },
-/* harmony export */   Ue: function() { return /* binding */ locationsOf; },
-/* harmony export */   Y_: function() { return /* binding */ startSettings; },
-/* harmony export */   bW: function() { return /* binding */ startsContainer; },
-/* harmony export */   fl: function() { return /* binding */ directoryInputs; },
-/* harmony export */   mf: function() { return /* binding */ locationsFromSettings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57033);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+__webpack_require__.d(__webpack_exports__, {
+IW: function() { return /* binding */ UNKNOWN_LOCATIONS; },
+Ij: function() { return /* binding */ etcdCommand; },
+Ue: function() { return /* binding */ locationsOf; },
+Y_: function() { return /* binding */ startSettings; },
+bW: function() { return /* binding */ startsContainer; },
+fl: function() { return /* binding */ directoryInputs; },
+mf: function() { return /* binding */ locationsFromSettings; }
+});
+var _cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57033);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 
 
 
@@ -7852,14 +7775,14 @@ const startsContainer = ({ unitText = '' }) => CONTAINER_ENGINES.includes(baseNa
 /***/ 20189:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ logDirectories; },
-/* harmony export */   e: function() { return /* binding */ logDirectoryLine; }
-/* harmony export */ });
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+__webpack_require__.d(__webpack_exports__, {
+Q: function() { return /* binding */ logDirectories; },
+e: function() { return /* binding */ logDirectoryLine; }
+});
+var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 
 
 
@@ -7882,16 +7805,16 @@ const logDirectoryLine = (directory) => {
 /***/ 75341:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E8: function() { return /* binding */ parseUnit; },
-/* harmony export */   FA: function() { return /* binding */ quoteBinaryPath; },
-/* harmony export */   WG: function() { return /* binding */ quotePath; },
-/* harmony export */   XW: function() { return /* binding */ quoteWord; },
-/* harmony export */   _Y: function() { return /* binding */ expandSpecifiers; },
-/* harmony export */   on: function() { return /* binding */ quoteArgument; },
-/* harmony export */   yM: function() { return /* binding */ splitWords; },
-/* harmony export */   z2: function() { return /* binding */ parseExecStart; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+E8: function() { return /* binding */ parseUnit; },
+FA: function() { return /* binding */ quoteBinaryPath; },
+WG: function() { return /* binding */ quotePath; },
+XW: function() { return /* binding */ quoteWord; },
+_Y: function() { return /* binding */ expandSpecifiers; },
+on: function() { return /* binding */ quoteArgument; },
+yM: function() { return /* binding */ splitWords; },
+z2: function() { return /* binding */ parseExecStart; }
+});
 const ESCAPES = {
 	a: '\x07',
 	b: '\b',
@@ -8001,24 +7924,24 @@ const escapeCharacter = (character) => {
 /***/ 39876:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ae: function() { return /* binding */ inputsFromUnit; },
-/* harmony export */   FI: function() { return /* binding */ mainUrl; },
-/* harmony export */   Fx: function() { return /* binding */ inheritedFromUnit; },
-/* harmony export */   m_: function() { return /* binding */ hasAddressesOf; },
-/* harmony export */   sf: function() { return /* binding */ inheritFrom; },
-/* harmony export */   u1: function() { return /* binding */ settingsFromUnit; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Ae: function() { return /* binding */ inputsFromUnit; },
+FI: function() { return /* binding */ mainUrl; },
+Fx: function() { return /* binding */ inheritedFromUnit; },
+m_: function() { return /* binding */ hasAddressesOf; },
+sf: function() { return /* binding */ inheritFrom; },
+u1: function() { return /* binding */ settingsFromUnit; }
+});
 /* unused harmony export RESOURCE_SETTING */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _settings_block_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(93708);
-/* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25427);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+var _settings_block_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(93708);
+var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25427);
 
 
 
@@ -8136,19 +8059,19 @@ const inheritedFromUnit = (unitText) => {
 /***/ 67208:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Tn: function() { return /* binding */ valuesInEffect; },
-/* harmony export */   YJ: function() { return /* binding */ isPlainValue; },
-/* harmony export */   aG: function() { return /* binding */ withEtcdctlPair; },
-/* harmony export */   nI: function() { return /* binding */ replaceFlagValues; },
-/* harmony export */   r4: function() { return /* binding */ renderFirstStart; },
-/* harmony export */   rT: function() { return /* binding */ withoutDataPathChecks; },
-/* harmony export */   sO: function() { return /* binding */ withVariables; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
-/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+__webpack_require__.d(__webpack_exports__, {
+Tn: function() { return /* binding */ valuesInEffect; },
+YJ: function() { return /* binding */ isPlainValue; },
+aG: function() { return /* binding */ withEtcdctlPair; },
+nI: function() { return /* binding */ replaceFlagValues; },
+r4: function() { return /* binding */ renderFirstStart; },
+rT: function() { return /* binding */ withoutDataPathChecks; },
+sO: function() { return /* binding */ withVariables; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
+var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
 
 
 
@@ -8221,17 +8144,17 @@ const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) =>
 /***/ 63074:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DF: function() { return /* binding */ variablesIn; },
-/* harmony export */   G9: function() { return /* binding */ whyNameRefused; },
-/* harmony export */   Nu: function() { return /* binding */ whySettingRefused; },
-/* harmony export */   Vj: function() { return /* binding */ isListSetting; },
-/* harmony export */   ae: function() { return /* binding */ SERVICE_SETTING_NAMES; },
-/* harmony export */   i_: function() { return /* binding */ firstSystemdWith; },
-/* harmony export */   n1: function() { return /* binding */ splitSetting; }
-/* harmony export */ });
-/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75341);
+__webpack_require__.d(__webpack_exports__, {
+DF: function() { return /* binding */ variablesIn; },
+G9: function() { return /* binding */ whyNameRefused; },
+Nu: function() { return /* binding */ whySettingRefused; },
+Vj: function() { return /* binding */ isListSetting; },
+ae: function() { return /* binding */ SERVICE_SETTING_NAMES; },
+i_: function() { return /* binding */ firstSystemdWith; },
+n1: function() { return /* binding */ splitSetting; }
+});
+var _settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75341);
 
 
 const matching = (pattern, expected) => {
@@ -8396,16 +8319,16 @@ const splitSetting = (line) => {
 /***/ 93708:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   UI: function() { return /* binding */ systemdSettingsIn; },
-/* harmony export */   eF: function() { return /* binding */ describeSystemdSettings; },
-/* harmony export */   eu: function() { return /* binding */ redactSetting; },
-/* harmony export */   pW: function() { return /* binding */ systemdSettingChanges; },
-/* harmony export */   yf: function() { return /* binding */ systemdSettingsBlock; },
-/* harmony export */   zE: function() { return /* binding */ withoutSystemdSettings; }
-/* harmony export */ });
-/* harmony import */ var _settings_redact_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79277);
-/* harmony import */ var _service_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63074);
+__webpack_require__.d(__webpack_exports__, {
+UI: function() { return /* binding */ systemdSettingsIn; },
+eF: function() { return /* binding */ describeSystemdSettings; },
+eu: function() { return /* binding */ redactSetting; },
+pW: function() { return /* binding */ systemdSettingChanges; },
+yf: function() { return /* binding */ systemdSettingsBlock; },
+zE: function() { return /* binding */ withoutSystemdSettings; }
+});
+var _settings_redact_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(79277);
+var _service_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63074);
 
 
 const HEADING = '# These lines come from the input systemd-settings:';
@@ -8435,25 +8358,25 @@ const systemdSettingChanges = (unitText = '', wanted = []) => {
 /***/ 25427:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bl: function() { return /* binding */ renderUnit; },
-/* harmony export */   NA: function() { return /* binding */ ADDRESSES_COMMENT; },
-/* harmony export */   RR: function() { return /* binding */ sandboxLines; },
-/* harmony export */   hk: function() { return /* binding */ unitRequiresWal; },
-/* harmony export */   jR: function() { return /* binding */ logDirectoriesOf; },
-/* harmony export */   jY: function() { return /* binding */ INHERITED_COMMENT; },
-/* harmony export */   ru: function() { return /* binding */ isOurUnit; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Bl: function() { return /* binding */ renderUnit; },
+NA: function() { return /* binding */ ADDRESSES_COMMENT; },
+RR: function() { return /* binding */ sandboxLines; },
+hk: function() { return /* binding */ unitRequiresWal; },
+jR: function() { return /* binding */ logDirectoriesOf; },
+jY: function() { return /* binding */ INHERITED_COMMENT; },
+ru: function() { return /* binding */ isOurUnit; }
+});
 /* unused harmony export walGuardLines */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
-/* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _log_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20189);
-/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-/* harmony import */ var _settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+var _settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _log_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20189);
+var _parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+var _settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
 
 
 
@@ -8577,27 +8500,18 @@ __webpack_require__.d(__webpack_exports__, {
   gu: function() { return /* binding */ rejectedSettings; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
 var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/etcd/releases/downgrade-flags.ts
 var downgrade_flags = __webpack_require__(24984);
-// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
 var redact = __webpack_require__(79277);
-// EXTERNAL MODULE: ./src/etcd/flags/go-syntax.ts
 var go_syntax = __webpack_require__(61436);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
 var upgrade_flags = __webpack_require__(75127);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 ;// CONCATENATED MODULE: ./src/etcd/validation/context.ts
 
 const isSinceMinor = ({ version }, minor) => (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) >= 0;
 
-// EXTERNAL MODULE: ./src/etcd/settings/config-keys.ts
 var config_keys = __webpack_require__(59359);
 ;// CONCATENATED MODULE: ./src/etcd/validation/scalars.ts
 
@@ -9115,22 +9029,22 @@ const rejectedSettingFindings = (planned, running) => {
 /***/ 71243:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hn: function() { return /* binding */ repositoryRoot; },
-/* harmony export */   Ye: function() { return /* binding */ realPath; },
-/* harmony export */   es: function() { return /* binding */ ignoreInGit; },
-/* harmony export */   x6: function() { return /* binding */ queryGit; }
-/* harmony export */ });
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
+__webpack_require__.d(__webpack_exports__, {
+Hn: function() { return /* binding */ repositoryRoot; },
+Ye: function() { return /* binding */ realPath; },
+es: function() { return /* binding */ ignoreInGit; },
+x6: function() { return /* binding */ queryGit; }
+});
+var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
+var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
+var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_1__);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51455);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_2__);
+var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_3__);
+var _durable_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
 
 
 
@@ -9187,29 +9101,29 @@ const ignoreInGit = async (directory, patterns, warn) => {
 /***/ 16888:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CF: function() { return /* binding */ SLOW_LOGIN; },
-/* harmony export */   JZ: function() { return /* binding */ slownessAdvice; },
-/* harmony export */   Jk: function() { return /* binding */ distinctProblems; },
-/* harmony export */   OD: function() { return /* binding */ isBlockedByAuthentication; },
-/* harmony export */   Rr: function() { return /* binding */ noLeaderAdvice; },
-/* harmony export */   Rw: function() { return /* binding */ memberToBlame; },
-/* harmony export */   SD: function() { return /* binding */ tlsAdvice; },
-/* harmony export */   Z3: function() { return /* binding */ alarmWarnings; },
-/* harmony export */   b: function() { return /* binding */ raisedAlarms; },
-/* harmony export */   ch: function() { return /* binding */ downMembersAdvice; },
-/* harmony export */   qV: function() { return /* binding */ hasOutdatedRaftConfig; },
-/* harmony export */   vh: function() { return /* binding */ SLOW_LOGIN_STEP; },
-/* harmony export */   wf: function() { return /* binding */ healthNextStep; },
-/* harmony export */   z8: function() { return /* binding */ healthAdvice; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+CF: function() { return /* binding */ SLOW_LOGIN; },
+JZ: function() { return /* binding */ slownessAdvice; },
+Jk: function() { return /* binding */ distinctProblems; },
+OD: function() { return /* binding */ isBlockedByAuthentication; },
+Rr: function() { return /* binding */ noLeaderAdvice; },
+Rw: function() { return /* binding */ memberToBlame; },
+SD: function() { return /* binding */ tlsAdvice; },
+Z3: function() { return /* binding */ alarmWarnings; },
+b: function() { return /* binding */ raisedAlarms; },
+ch: function() { return /* binding */ downMembersAdvice; },
+qV: function() { return /* binding */ hasOutdatedRaftConfig; },
+vh: function() { return /* binding */ SLOW_LOGIN_STEP; },
+wf: function() { return /* binding */ healthNextStep; },
+z8: function() { return /* binding */ healthAdvice; }
+});
 /* unused harmony exports firstDownEndpoint, SLOW_LOGIN_ADVICE */
-/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94772);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
+var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94772);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
 
 
 
@@ -9320,24 +9234,24 @@ const alarmWarnings = (verdict, lastAdvice) => raisedAlarms(verdict).map((raised
 /***/ 93504:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   XD: function() { return /* binding */ describeCompaction; },
-/* harmony export */   YF: function() { return /* binding */ describePrefix; },
-/* harmony export */   c4: function() { return /* binding */ allFindings; },
-/* harmony export */   il: function() { return /* binding */ findCauses; }
-/* harmony export */ });
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1991);
-/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35504);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16888);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62831);
-/* harmony import */ var _rules_database_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90225);
-/* harmony import */ var _rules_leader_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17117);
-/* harmony import */ var _rules_slow_disk_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77551);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69627);
+__webpack_require__.d(__webpack_exports__, {
+XD: function() { return /* binding */ describeCompaction; },
+YF: function() { return /* binding */ describePrefix; },
+c4: function() { return /* binding */ allFindings; },
+il: function() { return /* binding */ findCauses; }
+});
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1991);
+var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35504);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+var _advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16888);
+var _metrics_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62831);
+var _rules_database_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90225);
+var _rules_leader_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17117);
+var _rules_slow_disk_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77551);
+var _format_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69627);
 
 
 
@@ -9616,18 +9530,18 @@ const allFindings = ({ findings, alarms }, healthFindings) => {
 /***/ 97621:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P9: function() { return /* binding */ hasUnloadedCa; },
-/* harmony export */   oe: function() { return /* binding */ certificateDaysLeft; },
-/* harmony export */   rD: function() { return /* binding */ expiryProblem; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+P9: function() { return /* binding */ hasUnloadedCa; },
+oe: function() { return /* binding */ certificateDaysLeft; },
+rD: function() { return /* binding */ expiryProblem; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
 
 
 
@@ -9709,29 +9623,17 @@ __webpack_require__.d(__webpack_exports__, {
   My: function() { return /* binding */ withSkippedChecks; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/health/finding.ts
 var health_finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
-// EXTERNAL MODULE: ./src/health/metrics-port.ts
 var metrics_port = __webpack_require__(78059);
-// EXTERNAL MODULE: ./src/health/ranking.ts
 var ranking = __webpack_require__(18936);
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/health/advice.ts
 var advice = __webpack_require__(16888);
-// EXTERNAL MODULE: ./src/health/rule.ts
 var rule = __webpack_require__(98330);
-// EXTERNAL MODULE: ./src/health/reading.ts
 var reading = __webpack_require__(81490);
-// EXTERNAL MODULE: ./src/health/state.ts
 var health_state = __webpack_require__(70543);
-// EXTERNAL MODULE: ./src/health/verdict.ts
 var verdict = __webpack_require__(10415);
 ;// CONCATENATED MODULE: ./src/health/rules/agreement.ts
 
@@ -9859,13 +9761,9 @@ const claimedLeaderProblems = ({ endpoints }) => {
 	return isElsewhere ? ['the leader is none of the members in hosts'] : [];
 };
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
-// EXTERNAL MODULE: ./src/cluster/status/alarms.ts
 var status_alarms = __webpack_require__(1991);
-// EXTERNAL MODULE: ./src/health/rules/database.ts
 var database = __webpack_require__(90225);
 ;// CONCATENATED MODULE: ./src/health/rules/alarms.ts
 
@@ -9924,25 +9822,15 @@ const describeAlarmRaiser = (entry, listed) => {
 		: `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`;
 };
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
-// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
 var pki_certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/expiry.ts
 var expiry = __webpack_require__(41005);
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/pki/verify.ts + 1 modules
 var verify = __webpack_require__(81151);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
 ;// CONCATENATED MODULE: ./src/health/rules/certificates.ts
 // Health rules on TLS certificates. A rule's `reading` function selects the data to check: a value
@@ -10097,7 +9985,6 @@ const PEERS_ACCEPT_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	},
 });
 
-// EXTERNAL MODULE: ./src/health/host-readings.ts
 var host_readings = __webpack_require__(85018);
 ;// CONCATENATED MODULE: ./src/health/rules/loaded-ca.ts
 
@@ -10173,7 +10060,6 @@ const CA_IS_LOADED = (0,rule/* memberRule */.Rc)({
 	}),
 });
 
-// EXTERNAL MODULE: ./src/cluster/status/client-port.ts
 var client_port = __webpack_require__(84220);
 ;// CONCATENATED MODULE: ./src/health/rules/client-port.ts
 
@@ -10196,7 +10082,6 @@ const REACHABLE_CLIENT_PORTS = (0,rule/* memberRule */.Rc)({
 	},
 });
 
-// EXTERNAL MODULE: ./src/cluster/facts/clock.ts
 var clock = __webpack_require__(94196);
 ;// CONCATENATED MODULE: ./src/health/rules/clocks.ts
 
@@ -10328,9 +10213,7 @@ const NOT_DEFRAGMENTING = (0,rule/* memberRule */.Rc)({
 	})),
 });
 
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/health/service-state.ts
 var service_state = __webpack_require__(5565);
 ;// CONCATENATED MODULE: ./src/health/rules/disk-space.ts
 
@@ -10416,9 +10299,7 @@ const lowInodesProblem = ({ path, freeInodes, totalInodes }, { name }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/health/metrics.ts
 var metrics = __webpack_require__(62831);
-// EXTERNAL MODULE: ./src/health/format.ts
 var format = __webpack_require__(69627);
 ;// CONCATENATED MODULE: ./src/health/rules/file-descriptors.ts
 
@@ -10501,7 +10382,6 @@ const thawCommand = ({ pid, serviceName, frozen }) => {
 		: (0,advised_command/* shell */.vf) `systemctl kill --signal=CONT ${serviceName}`;
 };
 
-// EXTERNAL MODULE: ./src/health/rules/last-hour.ts
 var last_hour = __webpack_require__(81459);
 ;// CONCATENATED MODULE: ./src/health/rules/latency.ts
 
@@ -10535,11 +10415,8 @@ const WITHIN_MAX_LATENCY = (0,rule/* memberRule */.Rc)({
 	})),
 });
 
-// EXTERNAL MODULE: ./src/health/rules/leader-changes.ts
 var leader_changes = __webpack_require__(17117);
-// EXTERNAL MODULE: ./src/health/rules/maintenance.ts
 var maintenance = __webpack_require__(35177);
-// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
 ;// CONCATENATED MODULE: ./src/health/rules/membership.ts
 
@@ -10690,7 +10567,6 @@ const membershipProblemsFromMetrics = (members) => {
 	];
 };
 
-// EXTERNAL MODULE: ./src/cluster/status/peer-links.ts
 var peer_links = __webpack_require__(67265);
 ;// CONCATENATED MODULE: ./src/health/rules/peer-links.ts
 
@@ -10780,13 +10656,9 @@ const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
 	uncheckedParts: (attempts) => [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map((reason) => (0,rule/* uncheckedPart */._D)(NEW_LINKS, (0,reading/* unavailable */.hU)(reason))),
 });
 
-// EXTERNAL MODULE: ./src/health/rules/requests.ts
 var requests = __webpack_require__(95426);
-// EXTERNAL MODULE: ./src/cluster/keys/ranges.ts
 var ranges = __webpack_require__(65549);
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var status_answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/cluster/status/divergence.ts
 var status_divergence = __webpack_require__(78663);
 ;// CONCATENATED MODULE: ./src/health/rules/same-data.ts
 
@@ -10837,9 +10709,7 @@ const missingMembers = (matching, { state, from }) => {
 	return others.length > 0 ? [(0,reading/* unavailable */.hU)(`the keys of ${others.join(', ')} were not read${advice}`)] : [];
 };
 
-// EXTERNAL MODULE: ./src/cluster/next-start.ts
 var next_start = __webpack_require__(65304);
-// EXTERNAL MODULE: ./src/health/non-persistent.ts
 var non_persistent = __webpack_require__(33015);
 ;// CONCATENATED MODULE: ./src/health/rules/service.ts
 
@@ -11076,9 +10946,7 @@ const ownerObstacles = (member, paths) => paths.map(({ path, uid }) => [
 	`run ${(0,advised_command/* shell */.vf) `chown -R ${uid} ${path}`} on ${member}`,
 ]);
 
-// EXTERNAL MODULE: ./src/health/rules/serving.ts
 var serving = __webpack_require__(62806);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
 ;// CONCATENATED MODULE: ./src/health/rules/settings.ts
 
@@ -11154,9 +11022,7 @@ const ADVERTISES_TLS = (0,rule/* clusterRule */.pR)({
 	}),
 });
 
-// EXTERNAL MODULE: ./src/health/rules/slow-disk.ts
 var slow_disk = __webpack_require__(77551);
-// EXTERNAL MODULE: ./src/health/rules/slow-link.ts
 var slow_link = __webpack_require__(91026);
 ;// CONCATENATED MODULE: ./src/health/rules/unfinished.ts
 
@@ -11397,15 +11263,15 @@ const withSkippedChecks = (verdict, texts = []) => {
 /***/ 91071:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   L5: function() { return /* binding */ mergedMessages; },
-/* harmony export */   Of: function() { return /* binding */ memberCause; },
-/* harmony export */   UQ: function() { return /* binding */ withoutUnreportedFields; },
-/* harmony export */   bJ: function() { return /* binding */ isError; },
-/* harmony export */   pG: function() { return /* binding */ findingMessage; },
-/* harmony export */   tw: function() { return /* binding */ causeWithEvidence; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
+__webpack_require__.d(__webpack_exports__, {
+L5: function() { return /* binding */ mergedMessages; },
+Of: function() { return /* binding */ memberCause; },
+UQ: function() { return /* binding */ withoutUnreportedFields; },
+bJ: function() { return /* binding */ isError; },
+pG: function() { return /* binding */ findingMessage; },
+tw: function() { return /* binding */ causeWithEvidence; }
+});
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 
 const memberCause = (subject, predicate) => ({
 	cause: `${subject} ${predicate}`,
@@ -11437,12 +11303,12 @@ const mergedCauses = (findings) => {
 /***/ 69627:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   mX: function() { return /* binding */ cliCommand; },
-/* harmony export */   rX: function() { return /* binding */ withCommas; },
-/* harmony export */   xc: function() { return /* binding */ shortMs; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+__webpack_require__.d(__webpack_exports__, {
+mX: function() { return /* binding */ cliCommand; },
+rX: function() { return /* binding */ withCommas; },
+xc: function() { return /* binding */ shortMs; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const withCommas = (number) => number.toLocaleString('en-US');
 const shortMs = (ms) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`;
@@ -11454,10 +11320,10 @@ const cliCommand = ({ clusterName }, subcommand, args) => (0,_advised_command_js
 /***/ 85018:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ RECENT_RESTART_MINUTES; },
-/* harmony export */   Z: function() { return /* binding */ hostReading; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ RECENT_RESTART_MINUTES; },
+Z: function() { return /* binding */ hostReading; }
+});
 const RECENT_RESTART_MINUTES = 60;
 const hostReading = ({ host }, name) => (host?.ok ? host.value[name] : host);
 
@@ -11467,10 +11333,10 @@ const hostReading = ({ host }, name) => (host?.ok ? host.value[name] : host);
 /***/ 41898:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   e: function() { return /* binding */ RISK_KINDS; },
-/* harmony export */   v: function() { return /* binding */ HEALTH_KINDS; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+e: function() { return /* binding */ RISK_KINDS; },
+v: function() { return /* binding */ HEALTH_KINDS; }
+});
 const KINDS = {
 	alarm: 'other',
 	authentication: 'other',
@@ -11523,13 +11389,13 @@ const RISK_KINDS = HEALTH_KINDS.filter((kind) => KINDS[kind] === 'risk');
 /***/ 42480:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   SJ: function() { return /* binding */ hasServedRead; },
-/* harmony export */   V2: function() { return /* binding */ latencyOverhead; },
-/* harmony export */   bv: function() { return /* binding */ withLatency; },
-/* harmony export */   sA: function() { return /* binding */ upperBoundNotes; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+__webpack_require__.d(__webpack_exports__, {
+SJ: function() { return /* binding */ hasServedRead; },
+V2: function() { return /* binding */ latencyOverhead; },
+bv: function() { return /* binding */ withLatency; },
+sA: function() { return /* binding */ upperBoundNotes; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
 
 const OVERHEADS = {
 	// Several reads whose responses arrived together, so that only their mean is known.
@@ -11561,16 +11427,16 @@ const withLatency = (health, measured, checkedBy) => {
 /***/ 78059:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ke: function() { return /* binding */ mustInaccessibleBeDown; },
-/* harmony export */   R0: function() { return /* binding */ stateFromMetricsPorts; },
-/* harmony export */   WM: function() { return /* binding */ NO_FORWARDING; },
-/* harmony export */   XB: function() { return /* binding */ METRICS_PORT_CLOSED; },
-/* harmony export */   hv: function() { return /* binding */ NO_METRICS_PORTS; },
-/* harmony export */   jm: function() { return /* binding */ isPortInaccessible; },
-/* harmony export */   tC: function() { return /* binding */ NO_SESSION; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
+__webpack_require__.d(__webpack_exports__, {
+Ke: function() { return /* binding */ mustInaccessibleBeDown; },
+R0: function() { return /* binding */ stateFromMetricsPorts; },
+WM: function() { return /* binding */ NO_FORWARDING; },
+XB: function() { return /* binding */ METRICS_PORT_CLOSED; },
+hv: function() { return /* binding */ NO_METRICS_PORTS; },
+jm: function() { return /* binding */ isPortInaccessible; },
+tC: function() { return /* binding */ NO_SESSION; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
 
 const NO_FORWARDING = 'sshd does not let this login forward to the metrics port';
 const NO_SESSION = 'its host cannot be reached over SSH';
@@ -11635,14 +11501,14 @@ const endpointFromMetrics = ({ name, endpoint, report, check }) => {
 /***/ 62831:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   XC: function() { return /* binding */ combinedFinding; },
-/* harmony export */   bR: function() { return /* binding */ SPAN_TEXT; },
-/* harmony export */   fZ: function() { return /* binding */ occursAtLeastEvery; },
-/* harmony export */   gx: function() { return /* binding */ metricsRule; },
-/* harmony export */   kg: function() { return /* binding */ MINUTE_MS; }
-/* harmony export */ });
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98330);
+__webpack_require__.d(__webpack_exports__, {
+XC: function() { return /* binding */ combinedFinding; },
+bR: function() { return /* binding */ SPAN_TEXT; },
+fZ: function() { return /* binding */ occursAtLeastEvery; },
+gx: function() { return /* binding */ metricsRule; },
+kg: function() { return /* binding */ MINUTE_MS; }
+});
+var _rule_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98330);
 
 const SPAN_TEXT = { window: 'just now', sinceStart: 'since its start' };
 const MINUTE_MS = 60_000;
@@ -11668,10 +11534,10 @@ const combinedFinding = (members, evidenceOf, describe) => {
 /***/ 33015:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: function() { return /* binding */ describeNonPersistentPaths; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
+__webpack_require__.d(__webpack_exports__, {
+E: function() { return /* binding */ describeNonPersistentPaths; }
+});
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 
 const NOT_PERSISTENT_MESSAGES = {
 	memory: (place) => [`${place}, which is in memory`, 'move that to a disk'],
@@ -11703,10 +11569,10 @@ const describeNonPersistentPaths = (nonPersistentPaths) => (0,_cluster_group_by_
 /***/ 18936:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   J: function() { return /* binding */ rankFindings; },
-/* harmony export */   N: function() { return /* binding */ OUTAGE_SYMPTOMS; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+J: function() { return /* binding */ rankFindings; },
+N: function() { return /* binding */ OUTAGE_SYMPTOMS; }
+});
 const OUTAGE_SYMPTOMS = {
 	kinds: [
 		'down',
@@ -11750,11 +11616,11 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 /***/ 81490:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   MU: function() { return /* binding */ readingOf; },
-/* harmony export */   hU: function() { return /* binding */ unavailable; },
-/* harmony export */   yK: function() { return /* binding */ failedReading; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+MU: function() { return /* binding */ readingOf; },
+hU: function() { return /* binding */ unavailable; },
+yK: function() { return /* binding */ failedReading; }
+});
 const readingOf = (value) => ({ ok: true, value });
 const unavailable = (reason) => ({ ok: false, reason });
 const failedReading = (reason) => ({ ok: false, reason, isUnexpected: true });
@@ -11765,11 +11631,11 @@ const failedReading = (reason) => ({ ok: false, reason, isUnexpected: true });
 /***/ 36978:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ isLastingRisk; }
-/* harmony export */ });
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(91071);
-/* harmony import */ var _kind_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41898);
+__webpack_require__.d(__webpack_exports__, {
+Q: function() { return /* binding */ isLastingRisk; }
+});
+var _finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(91071);
+var _kind_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41898);
 
 
 const isLastingRisk = (finding) => !(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .isError */ .bJ)(finding) && _kind_js__WEBPACK_IMPORTED_MODULE_0__/* .RISK_KINDS */ .e.includes(finding.kind) && finding.rootCause === undefined;
@@ -11780,18 +11646,18 @@ const isLastingRisk = (finding) => !(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/
 /***/ 98330:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hi: function() { return /* binding */ unavailableWithoutRoot; },
-/* harmony export */   R9: function() { return /* binding */ unavailableIfNoneAnswers; },
-/* harmony export */   Rc: function() { return /* binding */ memberRule; },
-/* harmony export */   Z: function() { return /* binding */ UNAVAILABLE_AT_METRICS_PORT; },
-/* harmony export */   _D: function() { return /* binding */ uncheckedPart; },
-/* harmony export */   cm: function() { return /* binding */ uncheckedMembers; },
-/* harmony export */   mT: function() { return /* binding */ clusterErrors; },
-/* harmony export */   pR: function() { return /* binding */ clusterRule; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81490);
+__webpack_require__.d(__webpack_exports__, {
+Hi: function() { return /* binding */ unavailableWithoutRoot; },
+R9: function() { return /* binding */ unavailableIfNoneAnswers; },
+Rc: function() { return /* binding */ memberRule; },
+Z: function() { return /* binding */ UNAVAILABLE_AT_METRICS_PORT; },
+_D: function() { return /* binding */ uncheckedPart; },
+cm: function() { return /* binding */ uncheckedMembers; },
+mT: function() { return /* binding */ clusterErrors; },
+pR: function() { return /* binding */ clusterRule; }
+});
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
+var _reading_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81490);
 
 
 const clusterRule = (rule) => ({
@@ -11861,18 +11727,18 @@ const unavailableIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberI
 /***/ 90225:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ie: function() { return /* binding */ findUndersizedQuotas; },
-/* harmony export */   J$: function() { return /* binding */ FEW_FREE_PAGES; },
-/* harmony export */   T4: function() { return /* binding */ isLargeShare; },
-/* harmony export */   cZ: function() { return /* binding */ ROOM_IN_DATABASE; },
-/* harmony export */   zy: function() { return /* binding */ RECOVER_SPACE_ADVICE; }
-/* harmony export */ });
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62831);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98330);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81490);
+__webpack_require__.d(__webpack_exports__, {
+Ie: function() { return /* binding */ findUndersizedQuotas; },
+J$: function() { return /* binding */ FEW_FREE_PAGES; },
+T4: function() { return /* binding */ isLargeShare; },
+cZ: function() { return /* binding */ ROOM_IN_DATABASE; },
+zy: function() { return /* binding */ RECOVER_SPACE_ADVICE; }
+});
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62831);
+var _rule_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98330);
+var _reading_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81490);
 
 
 
@@ -11961,18 +11827,18 @@ const FEW_FREE_PAGES = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule */
 /***/ 81459:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ NO_RECENT_OUTAGE; },
-/* harmony export */   m: function() { return /* binding */ electionBurst; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62831);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81490);
-/* harmony import */ var _timeline_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(23471);
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ NO_RECENT_OUTAGE; },
+m: function() { return /* binding */ electionBurst; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+var _metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62831);
+var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
+var _reading_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81490);
+var _timeline_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(23471);
 
 
 
@@ -12146,15 +12012,15 @@ const wonElections = (events) => events
 /***/ 17117:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ TRANSFER_HINT; },
-/* harmony export */   e: function() { return /* binding */ STABLE_LEADER; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16888);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62831);
-/* harmony import */ var _last_hour_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81459);
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ TRANSFER_HINT; },
+e: function() { return /* binding */ STABLE_LEADER; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16888);
+var _metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62831);
+var _last_hour_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81459);
 
 
 
@@ -12220,16 +12086,16 @@ const isLeaderWithFewerChanges = ({ health, reading: { speed } }, { reading: { s
 /***/ 35177:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BB: function() { return /* binding */ isDisruptedByRun; },
-/* harmony export */   O3: function() { return /* binding */ NO_MAINTENANCE; },
-/* harmony export */   ah: function() { return /* binding */ isOnlyMaintenance; },
-/* harmony export */   ze: function() { return /* binding */ isDueToMaintenance; }
-/* harmony export */ });
-/* harmony import */ var _cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(44218);
-/* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18936);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81490);
+__webpack_require__.d(__webpack_exports__, {
+BB: function() { return /* binding */ isDisruptedByRun; },
+O3: function() { return /* binding */ NO_MAINTENANCE; },
+ah: function() { return /* binding */ isOnlyMaintenance; },
+ze: function() { return /* binding */ isDueToMaintenance; }
+});
+var _cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(44218);
+var _ranking_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18936);
+var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
+var _reading_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81490);
 
 
 
@@ -12279,20 +12145,20 @@ const isDisruptedByRun = (verdict) => verdict?.findings.some(({ kind, isRootCaus
 /***/ 95426:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Gc: function() { return /* binding */ WATCHERS_KEEP_UP; },
-/* harmony export */   PS: function() { return /* binding */ hasUnconfirmedSlowness; },
-/* harmony export */   eT: function() { return /* binding */ hasFrequentFailures; },
-/* harmony export */   ku: function() { return /* binding */ FAST_REQUESTS; },
-/* harmony export */   pX: function() { return /* binding */ PROPOSALS_SUCCEED; },
-/* harmony export */   qu: function() { return /* binding */ REQUESTS_SUCCEED; }
-/* harmony export */ });
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62831);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81490);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
-/* harmony import */ var _slow_disk_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77551);
-/* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91026);
+__webpack_require__.d(__webpack_exports__, {
+Gc: function() { return /* binding */ WATCHERS_KEEP_UP; },
+PS: function() { return /* binding */ hasUnconfirmedSlowness; },
+eT: function() { return /* binding */ hasFrequentFailures; },
+ku: function() { return /* binding */ FAST_REQUESTS; },
+pX: function() { return /* binding */ PROPOSALS_SUCCEED; },
+qu: function() { return /* binding */ REQUESTS_SUCCEED; }
+});
+var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62831);
+var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
+var _reading_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81490);
+var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
+var _slow_disk_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77551);
+var _slow_link_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91026);
 
 
 
@@ -12392,19 +12258,19 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 /***/ 62806:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Jk: function() { return /* binding */ READABLE; },
-/* harmony export */   Zd: function() { return /* binding */ SERVING; },
-/* harmony export */   dV: function() { return /* binding */ problemKindOfError; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16888);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91071);
-/* harmony import */ var _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78059);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81490);
-/* harmony import */ var _state_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70543);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
+__webpack_require__.d(__webpack_exports__, {
+Jk: function() { return /* binding */ READABLE; },
+Zd: function() { return /* binding */ SERVING; },
+dV: function() { return /* binding */ problemKindOfError; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16888);
+var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91071);
+var _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78059);
+var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
+var _reading_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81490);
+var _state_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70543);
+var _verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
 
 
 
@@ -12574,26 +12440,26 @@ const problemKindOfError = (message, otherwise, countResetAsTls = true) => {
 /***/ 77551:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LY: function() { return /* binding */ ENTRIES_ARRIVE; },
-/* harmony export */   Wm: function() { return /* binding */ slowSyncsNow; },
-/* harmony export */   YN: function() { return /* binding */ slowDiskEvidence; },
-/* harmony export */   nr: function() { return /* binding */ hasSlowSyncsInWindow; },
-/* harmony export */   qH: function() { return /* binding */ slowSyncsSinceStart; },
-/* harmony export */   sB: function() { return /* binding */ SYNC_LABELS; },
-/* harmony export */   sY: function() { return /* binding */ FAST_DISKS; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35504);
-/* harmony import */ var _cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(67265);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(91071);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62831);
-/* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18936);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98330);
-/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81490);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69627);
-/* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91026);
+__webpack_require__.d(__webpack_exports__, {
+LY: function() { return /* binding */ ENTRIES_ARRIVE; },
+Wm: function() { return /* binding */ slowSyncsNow; },
+YN: function() { return /* binding */ slowDiskEvidence; },
+nr: function() { return /* binding */ hasSlowSyncsInWindow; },
+qH: function() { return /* binding */ slowSyncsSinceStart; },
+sB: function() { return /* binding */ SYNC_LABELS; },
+sY: function() { return /* binding */ FAST_DISKS; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35504);
+var _cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(67265);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _finding_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(91071);
+var _metrics_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62831);
+var _ranking_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18936);
+var _rule_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98330);
+var _reading_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81490);
+var _format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69627);
+var _slow_link_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91026);
 
 
 
@@ -12750,13 +12616,13 @@ const slowDiskAdvice = (slowMembers, members, input) => {
 /***/ 91026:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ slowRoundTrips; },
-/* harmony export */   r: function() { return /* binding */ FAST_LINKS; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35504);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
+__webpack_require__.d(__webpack_exports__, {
+k: function() { return /* binding */ slowRoundTrips; },
+r: function() { return /* binding */ FAST_LINKS; }
+});
+var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35504);
+var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
+var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
 
 
 
@@ -12804,13 +12670,13 @@ const FAST_LINKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc
 /***/ 5565:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   KS: function() { return /* binding */ isStoppedCleanly; },
-/* harmony export */   Pk: function() { return /* binding */ isEnabledAtBoot; },
-/* harmony export */   VH: function() { return /* binding */ describeServiceDown; },
-/* harmony export */   rk: function() { return /* binding */ hasCrashed; },
-/* harmony export */   u_: function() { return /* binding */ exitClause; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+KS: function() { return /* binding */ isStoppedCleanly; },
+Pk: function() { return /* binding */ isEnabledAtBoot; },
+VH: function() { return /* binding */ describeServiceDown; },
+rk: function() { return /* binding */ hasCrashed; },
+u_: function() { return /* binding */ exitClause; }
+});
 const isStoppedCleanly = ({ activeState, result }) => activeState === 'inactive' && (result === 'success' || result === '');
 const hasCrashed = ({ activeState, subState, restarts }) => activeState === 'failed' ||
 	subState.startsWith('auto-restart') ||
@@ -12835,16 +12701,16 @@ const isEnabledAtBoot = ({ unitFileState }) => ['enabled', 'generated'].includes
 /***/ 70543:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dj: function() { return /* binding */ describeStatusDenied; },
-/* harmony export */   Ot: function() { return /* binding */ endpointStatuses; },
-/* harmony export */   X8: function() { return /* binding */ ALARM_PREFIX; },
-/* harmony export */   dQ: function() { return /* binding */ stateFromAnswers; },
-/* harmony export */   hH: function() { return /* binding */ healthError; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10415);
+__webpack_require__.d(__webpack_exports__, {
+Dj: function() { return /* binding */ describeStatusDenied; },
+Ot: function() { return /* binding */ endpointStatuses; },
+X8: function() { return /* binding */ ALARM_PREFIX; },
+dQ: function() { return /* binding */ stateFromAnswers; },
+hH: function() { return /* binding */ healthError; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+var _verdict_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10415);
 
 
 
@@ -12923,16 +12789,16 @@ const ALARM_PREFIX = 'Active Alarm';
 /***/ 84630:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   kd: function() { return /* binding */ RENEWAL_DUE_DAYS; },
-/* harmony export */   r_: function() { return /* binding */ clusterStatus; },
-/* harmony export */   vO: function() { return /* binding */ healthLabel; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _latency_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42480);
-/* harmony import */ var _metrics_port_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78059);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(10415);
+__webpack_require__.d(__webpack_exports__, {
+kd: function() { return /* binding */ RENEWAL_DUE_DAYS; },
+r_: function() { return /* binding */ clusterStatus; },
+vO: function() { return /* binding */ healthLabel; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _latency_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42480);
+var _metrics_port_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78059);
+var _verdict_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(10415);
 
 
 
@@ -13008,15 +12874,15 @@ const uncheckedMember = ({ name, id, isLearner }, { leader }) => ({
 /***/ 23471:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $f: function() { return /* binding */ overlaps; },
-/* harmony export */   Kn: function() { return /* binding */ timesWithoutQuorum; },
-/* harmony export */   "if": function() { return /* binding */ eventsSinceJoin; },
-/* harmony export */   jo: function() { return /* binding */ isNewMember; },
-/* harmony export */   mx: function() { return /* binding */ RECENT_OUTAGE_MINUTES; },
-/* harmony export */   y0: function() { return /* binding */ findDowntimes; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
+__webpack_require__.d(__webpack_exports__, {
+$f: function() { return /* binding */ overlaps; },
+Kn: function() { return /* binding */ timesWithoutQuorum; },
+"if": function() { return /* binding */ eventsSinceJoin; },
+jo: function() { return /* binding */ isNewMember; },
+mx: function() { return /* binding */ RECENT_OUTAGE_MINUTES; },
+y0: function() { return /* binding */ findDowntimes; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
 
 const RECENT_OUTAGE_MINUTES = 60;
 const eventsSinceJoin = ({ events }) => {
@@ -13094,16 +12960,16 @@ const timesWithoutQuorum = (members) => {
 /***/ 10415:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   N2: function() { return /* binding */ describeEndpoint; },
-/* harmony export */   W7: function() { return /* binding */ isInOtherCluster; },
-/* harmony export */   Xf: function() { return /* binding */ responderIds; },
-/* harmony export */   Xj: function() { return /* binding */ uncheckedItems; },
-/* harmony export */   iy: function() { return /* binding */ problemTexts; },
-/* harmony export */   ru: function() { return /* binding */ reportedVerdict; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47891);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(91071);
+__webpack_require__.d(__webpack_exports__, {
+N2: function() { return /* binding */ describeEndpoint; },
+W7: function() { return /* binding */ isInOtherCluster; },
+Xf: function() { return /* binding */ responderIds; },
+Xj: function() { return /* binding */ uncheckedItems; },
+iy: function() { return /* binding */ problemTexts; },
+ru: function() { return /* binding */ reportedVerdict; }
+});
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47891);
+var _finding_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(91071);
 
 
 const problemTexts = (problems) => problems.map(({ text }) => text);
@@ -13124,24 +12990,24 @@ const uncheckedItems = ({ unchecked = [] }) => (0,_cluster_group_by_js__WEBPACK_
 /***/ 2831:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $$: function() { return /* binding */ commandOnHost; },
-/* harmony export */   A6: function() { return /* binding */ passwordLine; },
-/* harmony export */   HH: function() { return /* binding */ withLoginScript; },
-/* harmony export */   KS: function() { return /* binding */ clientToolsOf; },
-/* harmony export */   LL: function() { return /* binding */ clientFiles; },
-/* harmony export */   Nt: function() { return /* binding */ canQuery; },
-/* harmony export */   WQ: function() { return /* binding */ toolCommand; },
-/* harmony export */   YQ: function() { return /* binding */ restoreRequestedEndpoint; },
-/* harmony export */   mh: function() { return /* binding */ processArguments; },
-/* harmony export */   n4: function() { return /* binding */ asMemberPrefix; },
-/* harmony export */   rv: function() { return /* binding */ withClientFiles; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$$: function() { return /* binding */ commandOnHost; },
+A6: function() { return /* binding */ passwordLine; },
+HH: function() { return /* binding */ withLoginScript; },
+KS: function() { return /* binding */ clientToolsOf; },
+LL: function() { return /* binding */ clientFiles; },
+Nt: function() { return /* binding */ canQuery; },
+WQ: function() { return /* binding */ toolCommand; },
+YQ: function() { return /* binding */ restoreRequestedEndpoint; },
+mh: function() { return /* binding */ processArguments; },
+n4: function() { return /* binding */ asMemberPrefix; },
+rv: function() { return /* binding */ withClientFiles; }
+});
 /* unused harmony export tlsPaths */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90863);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57568);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52718);
+var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90863);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57568);
 
 
 
@@ -13227,23 +13093,23 @@ const commandOnHost = (site, argv, isPasswordVerified = false) => [
 /***/ 68160:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   VM: function() { return /* binding */ readMemberPages; },
-/* harmony export */   WR: function() { return /* binding */ measureSyncTimes; },
-/* harmony export */   X6: function() { return /* binding */ databasePath; },
-/* harmony export */   XM: function() { return /* binding */ readDataExcerpts; },
-/* harmony export */   aM: function() { return /* binding */ retireRemovedMember; },
-/* harmony export */   ak: function() { return /* binding */ forceNewCluster; },
-/* harmony export */   tF: function() { return /* binding */ stopSurvivor; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+VM: function() { return /* binding */ readMemberPages; },
+WR: function() { return /* binding */ measureSyncTimes; },
+X6: function() { return /* binding */ databasePath; },
+XM: function() { return /* binding */ readDataExcerpts; },
+aM: function() { return /* binding */ retireRemovedMember; },
+ak: function() { return /* binding */ forceNewCluster; },
+tF: function() { return /* binding */ stopSurvivor; }
+});
 /* unused harmony export parseSyncTimes */
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
-/* harmony import */ var _temporary_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69097);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+var _temporary_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69097);
 
 
 
@@ -13379,19 +13245,19 @@ const parseSyncTimes = (text) => text.split('\n').flatMap((line) => {
 /***/ 87096:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   bh: function() { return /* binding */ shutDownMember; },
-/* harmony export */   d3: function() { return /* binding */ disposeOfData; },
-/* harmony export */   v_: function() { return /* binding */ inspectServiceAndData; },
-/* harmony export */   zX: function() { return /* binding */ findDestroyed; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(59938);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+bh: function() { return /* binding */ shutDownMember; },
+d3: function() { return /* binding */ disposeOfData; },
+v_: function() { return /* binding */ inspectServiceAndData; },
+zX: function() { return /* binding */ findDestroyed; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _history_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(59938);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
 
 
 
@@ -13487,20 +13353,20 @@ const disposeOfData = async (session, { home: paths, clusterId, act, isOurUnit, 
 /***/ 49795:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $f: function() { return /* binding */ readPeerSockets; },
-/* harmony export */   Jz: function() { return /* binding */ scanLimitMs; },
-/* harmony export */   Qo: function() { return /* binding */ downloadMetrics; },
-/* harmony export */   g4: function() { return /* binding */ streamKeySizes; }
-/* harmony export */ });
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
-/* harmony import */ var _site_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37451);
+__webpack_require__.d(__webpack_exports__, {
+$f: function() { return /* binding */ readPeerSockets; },
+Jz: function() { return /* binding */ scanLimitMs; },
+Qo: function() { return /* binding */ downloadMetrics; },
+g4: function() { return /* binding */ streamKeySizes; }
+});
+var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
+var _site_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37451);
 
 
 
@@ -13565,30 +13431,30 @@ const downloadMetrics = async (site, url, pattern) => {
 /***/ 63869:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ey: function() { return /* binding */ fromBase64; },
-/* harmony export */   Hu: function() { return /* binding */ batchResults; },
-/* harmony export */   Jq: function() { return /* binding */ explainExecError; },
-/* harmony export */   KI: function() { return /* binding */ runEtcdctlOffline; },
-/* harmony export */   L9: function() { return /* binding */ digestPrefix; },
-/* harmony export */   R4: function() { return /* binding */ prefetchingEtcdctl; },
-/* harmony export */   Rk: function() { return /* binding */ runEtcdctl; },
-/* harmony export */   Xd: function() { return /* binding */ decodeArgv; },
-/* harmony export */   e1: function() { return /* binding */ batchRows; },
-/* harmony export */   f6: function() { return /* binding */ attachEtcdctl; },
-/* harmony export */   hY: function() { return /* binding */ batchArguments; },
-/* harmony export */   lb: function() { return /* binding */ runTimedTransaction; },
-/* harmony export */   rv: function() { return /* binding */ saveSnapshotPaced; },
-/* harmony export */   sA: function() { return /* binding */ runDigest; },
-/* harmony export */   yw: function() { return /* binding */ nonEmptyLines; },
-/* harmony export */   z$: function() { return /* binding */ etcdctlOn; }
-/* harmony export */ });
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
-/* harmony import */ var _rows_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98621);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+Ey: function() { return /* binding */ fromBase64; },
+Hu: function() { return /* binding */ batchResults; },
+Jq: function() { return /* binding */ explainExecError; },
+KI: function() { return /* binding */ runEtcdctlOffline; },
+L9: function() { return /* binding */ digestPrefix; },
+R4: function() { return /* binding */ prefetchingEtcdctl; },
+Rk: function() { return /* binding */ runEtcdctl; },
+Xd: function() { return /* binding */ decodeArgv; },
+e1: function() { return /* binding */ batchRows; },
+f6: function() { return /* binding */ attachEtcdctl; },
+hY: function() { return /* binding */ batchArguments; },
+lb: function() { return /* binding */ runTimedTransaction; },
+rv: function() { return /* binding */ saveSnapshotPaced; },
+sA: function() { return /* binding */ runDigest; },
+yw: function() { return /* binding */ nonEmptyLines; },
+z$: function() { return /* binding */ etcdctlOn; }
+});
+var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
+var _rows_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98621);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
 
 
 
@@ -13736,30 +13602,30 @@ const nonEmptyLines = (stdout) => stdout.split('\n').filter((line) => line !== '
 /***/ 73285:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FU: function() { return /* binding */ findMissingFiles; },
-/* harmony export */   MU: function() { return /* binding */ writeUsersMarker; },
-/* harmony export */   P3: function() { return /* binding */ correctKeyAndEnableService; },
-/* harmony export */   Xp: function() { return /* binding */ rootOnlyFile; },
-/* harmony export */   Yj: function() { return /* binding */ putUnit; },
-/* harmony export */   ZU: function() { return /* binding */ writeDowngradeMarker; },
-/* harmony export */   a7: function() { return /* binding */ removeDowngradeMarker; },
-/* harmony export */   dp: function() { return /* binding */ missingFilesCommand; },
-/* harmony export */   g7: function() { return /* binding */ removeRetiredUnit; },
-/* harmony export */   m5: function() { return /* binding */ ensureDirectories; },
-/* harmony export */   po: function() { return /* binding */ putFiles; },
-/* harmony export */   sf: function() { return /* binding */ writeBootstrapMarker; },
-/* harmony export */   un: function() { return /* binding */ readPublicFile; },
-/* harmony export */   xE: function() { return /* binding */ removeUsersMarker; },
-/* harmony export */   yw: function() { return /* binding */ ensureUser; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _rows_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98621);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+FU: function() { return /* binding */ findMissingFiles; },
+MU: function() { return /* binding */ writeUsersMarker; },
+P3: function() { return /* binding */ correctKeyAndEnableService; },
+Xp: function() { return /* binding */ rootOnlyFile; },
+Yj: function() { return /* binding */ putUnit; },
+ZU: function() { return /* binding */ writeDowngradeMarker; },
+a7: function() { return /* binding */ removeDowngradeMarker; },
+dp: function() { return /* binding */ missingFilesCommand; },
+g7: function() { return /* binding */ removeRetiredUnit; },
+m5: function() { return /* binding */ ensureDirectories; },
+po: function() { return /* binding */ putFiles; },
+sf: function() { return /* binding */ writeBootstrapMarker; },
+un: function() { return /* binding */ readPublicFile; },
+xE: function() { return /* binding */ removeUsersMarker; },
+yw: function() { return /* binding */ ensureUser; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _rows_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98621);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
 
@@ -13950,22 +13816,22 @@ const ensureUser = async (session, user) => {
 /***/ 30277:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CM: function() { return /* binding */ checkMemberFiles; },
-/* harmony export */   bP: function() { return /* binding */ incompleteSearchFailure; },
-/* harmony export */   h0: function() { return /* binding */ findEtcds; },
-/* harmony export */   uS: function() { return /* binding */ readService; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+CM: function() { return /* binding */ checkMemberFiles; },
+bP: function() { return /* binding */ incompleteSearchFailure; },
+h0: function() { return /* binding */ findEtcds; },
+uS: function() { return /* binding */ readService; }
+});
 /* unused harmony exports parseCandidates, parseService */
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54719);
-/* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34368);
-/* harmony import */ var _rows_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98621);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54719);
+var _parse_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34368);
+var _rows_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98621);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
 
 
 
@@ -14109,21 +13975,21 @@ const parseService = (serviceName, text) => {
 /***/ 59938:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GX: function() { return /* binding */ jsonStringField; },
-/* harmony export */   K1: function() { return /* binding */ parseHostHistory; },
-/* harmony export */   Sd: function() { return /* binding */ markerClusterId; },
-/* harmony export */   W7: function() { return /* binding */ withoutLeftoverUnit; },
-/* harmony export */   cx: function() { return /* binding */ readTimeSinceRestore; },
-/* harmony export */   xx: function() { return /* binding */ readOldRevisionSources; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23703);
-/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _restore_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30132);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+GX: function() { return /* binding */ jsonStringField; },
+K1: function() { return /* binding */ parseHostHistory; },
+Sd: function() { return /* binding */ markerClusterId; },
+W7: function() { return /* binding */ withoutLeftoverUnit; },
+cx: function() { return /* binding */ readTimeSinceRestore; },
+xx: function() { return /* binding */ readOldRevisionSources; }
+});
+var _cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23703);
+var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _restore_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30132);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
 
@@ -14224,17 +14090,17 @@ const withoutLeftoverUnit = (host) => {
 /***/ 72204:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   JJ: function() { return /* binding */ keySampleCommand; },
-/* harmony export */   l8: function() { return /* binding */ parseKeySample; },
-/* harmony export */   nu: function() { return /* binding */ sampleKeys; }
-/* harmony export */ });
-/* harmony import */ var _cluster_keys_ranges_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65549);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _data_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68160);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
-/* harmony import */ var _site_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37451);
+__webpack_require__.d(__webpack_exports__, {
+JJ: function() { return /* binding */ keySampleCommand; },
+l8: function() { return /* binding */ parseKeySample; },
+nu: function() { return /* binding */ sampleKeys; }
+});
+var _cluster_keys_ranges_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65549);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+var _data_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68160);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
+var _site_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(37451);
 
 
 
@@ -14273,21 +14139,21 @@ const sampleKeys = async (site, dbSize, path = (0,_data_js__WEBPACK_IMPORTED_MOD
 /***/ 62703:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $h: function() { return /* binding */ parseLockHolder; },
-/* harmony export */   _: function() { return /* binding */ LockedByOther; },
-/* harmony export */   xH: function() { return /* binding */ holdLock; },
-/* harmony export */   zq: function() { return /* binding */ lockFilePath; }
-/* harmony export */ });
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(44218);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59938);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+$h: function() { return /* binding */ parseLockHolder; },
+_: function() { return /* binding */ LockedByOther; },
+xH: function() { return /* binding */ holdLock; },
+zq: function() { return /* binding */ lockFilePath; }
+});
+var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(44218);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _history_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59938);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
 
@@ -14363,23 +14229,23 @@ const parseLockHolder = (encoded) => Object.fromEntries(['run', 'actor', 'since'
 /***/ 26256:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fj: function() { return /* binding */ readRoutes; },
-/* harmony export */   Oo: function() { return /* binding */ readConnectedClients; },
-/* harmony export */   je: function() { return /* binding */ readRunningFacts; },
-/* harmony export */   ky: function() { return /* binding */ holdProbeListener; },
-/* harmony export */   lr: function() { return /* binding */ connectFromHost; },
-/* harmony export */   nk: function() { return /* binding */ resolveOwnAddresses; },
-/* harmony export */   yu: function() { return /* binding */ queryHostReadings; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Fj: function() { return /* binding */ readRoutes; },
+Oo: function() { return /* binding */ readConnectedClients; },
+je: function() { return /* binding */ readRunningFacts; },
+ky: function() { return /* binding */ holdProbeListener; },
+lr: function() { return /* binding */ connectFromHost; },
+nk: function() { return /* binding */ resolveOwnAddresses; },
+yu: function() { return /* binding */ queryHostReadings; }
+});
 /* unused harmony export decodeSocket */
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34368);
-/* harmony import */ var _rows_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98621);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+var _parse_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34368);
+var _rows_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98621);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
 
 
 
@@ -14503,16 +14369,16 @@ const parseRunningFacts = (site, stdout) => {
 /***/ 54719:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ly: function() { return /* binding */ parseEtcdVariables; },
-/* harmony export */   eC: function() { return /* binding */ cgroupOwner; },
-/* harmony export */   hp: function() { return /* binding */ parseEtcds; }
-/* harmony export */ });
-/* harmony import */ var _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23626);
-/* harmony import */ var _cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57033);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+__webpack_require__.d(__webpack_exports__, {
+Ly: function() { return /* binding */ parseEtcdVariables; },
+eC: function() { return /* binding */ cgroupOwner; },
+hp: function() { return /* binding */ parseEtcds; }
+});
+var _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23626);
+var _cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57033);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
 
 
 
@@ -14687,19 +14553,12 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: estimateClockSkew, filesByRole, parseAccount, parseCapabilities, parseExposedDirectories
 
-// EXTERNAL MODULE: ./src/cluster/facts/file-changes.ts
 var file_changes = __webpack_require__(69854);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var cluster_paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/host/data.ts
 var data = __webpack_require__(68160);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/history.ts
 var host_history = __webpack_require__(59938);
-// EXTERNAL MODULE: ./src/host/parse-etcds.ts
 var parse_etcds = __webpack_require__(54719);
 ;// CONCATENATED MODULE: ./src/host/parse-storage.ts
 const parseStorage = ({ mounts, lines, storage, labels }) => {
@@ -14736,11 +14595,8 @@ const parseMountLine = (line) => {
 };
 const unescapeOctal = (text) => text.replace(/\\([0-7]{3})/g, (_, digits) => String.fromCharCode(parseInt(digits, 8)));
 
-// EXTERNAL MODULE: ./src/host/rows.ts
 var rows = __webpack_require__(98621);
-// EXTERNAL MODULE: ./src/host/service.ts
 var service = __webpack_require__(39609);
-// EXTERNAL MODULE: ./src/host/turn-marker.ts
 var turn_marker = __webpack_require__(66538);
 ;// CONCATENATED MODULE: ./src/host/parse-facts.ts
 
@@ -15019,13 +14875,13 @@ const parseCapabilities = (rows) => {
 /***/ 90217:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IH: function() { return /* binding */ readRaftConfig; },
-/* harmony export */   qb: function() { return /* binding */ readRaftSnapshot; },
-/* harmony export */   tc: function() { return /* binding */ extractRaftSnapshot; }
-/* harmony export */ });
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+IH: function() { return /* binding */ readRaftConfig; },
+qb: function() { return /* binding */ readRaftSnapshot; },
+tc: function() { return /* binding */ extractRaftSnapshot; }
+});
+var _run_script_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57568);
 
 
 const readRaftConfig = async (site) => {
@@ -15075,21 +14931,13 @@ __webpack_require__.d(__webpack_exports__, {
   wG: function() { return /* binding */ uploadArchive; }
 });
 
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:stream"
 var external_node_stream_ = __webpack_require__(57075);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/run-script.ts
 var run_script = __webpack_require__(15687);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/upload-parts.ts
 
@@ -15303,23 +15151,23 @@ const tryFlags = async (session, { binary, version, flags }) => {
 /***/ 5712:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $w: function() { return /* binding */ requestReboot; },
-/* harmony export */   BM: function() { return /* binding */ finishRestart; },
-/* harmony export */   D5: function() { return /* binding */ beginRestart; },
-/* harmony export */   Gd: function() { return /* binding */ readBootState; },
-/* harmony export */   eC: function() { return /* binding */ readBootFacts; },
-/* harmony export */   h5: function() { return /* binding */ deleteRestartMarker; },
-/* harmony export */   lC: function() { return /* binding */ parseNonPersistentPath; },
-/* harmony export */   wP: function() { return /* binding */ thawService; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
-/* harmony import */ var _data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
-/* harmony import */ var _service_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39609);
+__webpack_require__.d(__webpack_exports__, {
+$w: function() { return /* binding */ requestReboot; },
+BM: function() { return /* binding */ finishRestart; },
+D5: function() { return /* binding */ beginRestart; },
+Gd: function() { return /* binding */ readBootState; },
+eC: function() { return /* binding */ readBootFacts; },
+h5: function() { return /* binding */ deleteRestartMarker; },
+lC: function() { return /* binding */ parseNonPersistentPath; },
+wP: function() { return /* binding */ thawService; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+var _data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
+var _service_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39609);
 
 
 
@@ -15449,31 +15297,31 @@ const thawService = async (site) => {
 /***/ 30132:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $p: function() { return /* binding */ buildRestoredData; },
-/* harmony export */   MO: function() { return /* binding */ discardUnrecordedData; },
-/* harmony export */   Q6: function() { return /* binding */ stopForRestore; },
-/* harmony export */   Ss: function() { return /* binding */ withIsolatedMember; },
-/* harmony export */   U0: function() { return /* binding */ activateRestoredData; },
-/* harmony export */   Uj: function() { return /* binding */ tryParseRestoreRecord; },
-/* harmony export */   X0: function() { return /* binding */ readRestoreHostFacts; },
-/* harmony export */   XY: function() { return /* binding */ readUnfinishedRestores; },
-/* harmony export */   Xu: function() { return /* binding */ moveOldDataAside; },
-/* harmony export */   hZ: function() { return /* binding */ writeRestoreRecord; },
-/* harmony export */   jR: function() { return /* binding */ rollBackRestore; },
-/* harmony export */   om: function() { return /* binding */ queryIsolatedMember; },
-/* harmony export */   pS: function() { return /* binding */ blockStartForRestore; },
-/* harmony export */   tn: function() { return /* binding */ revokeLeasesWithEtcdctl; },
-/* harmony export */   wc: function() { return /* binding */ EXIT_ETCD_STOPPED; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$p: function() { return /* binding */ buildRestoredData; },
+MO: function() { return /* binding */ discardUnrecordedData; },
+Q6: function() { return /* binding */ stopForRestore; },
+Ss: function() { return /* binding */ withIsolatedMember; },
+U0: function() { return /* binding */ activateRestoredData; },
+Uj: function() { return /* binding */ tryParseRestoreRecord; },
+X0: function() { return /* binding */ readRestoreHostFacts; },
+XY: function() { return /* binding */ readUnfinishedRestores; },
+Xu: function() { return /* binding */ moveOldDataAside; },
+hZ: function() { return /* binding */ writeRestoreRecord; },
+jR: function() { return /* binding */ rollBackRestore; },
+om: function() { return /* binding */ queryIsolatedMember; },
+pS: function() { return /* binding */ blockStartForRestore; },
+tn: function() { return /* binding */ revokeLeasesWithEtcdctl; },
+wc: function() { return /* binding */ EXIT_ETCD_STOPPED; }
+});
 /* unused harmony export parseRestoreHostFacts */
-/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-/* harmony import */ var _scratch_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2311);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
+var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+var _scratch_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2311);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
 
 
 
@@ -15635,9 +15483,9 @@ const rollBackRestore = (site, { suffix, wasRunning }, { keepsRecord = false } =
 /***/ 98621:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: function() { return /* binding */ rowsByKey; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+E: function() { return /* binding */ rowsByKey; }
+});
 const rowsByKey = (stdout) => {
 	const rows = stdout.split('\n').map((line) => line.split('\t'));
 	return (key) => rows.filter(([first]) => first === key).map((row) => row.slice(1));
@@ -15649,15 +15497,15 @@ const rowsByKey = (stdout) => {
 /***/ 15687:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IV: function() { return /* binding */ explainStderr; },
-/* harmony export */   Ys: function() { return /* binding */ describeHost; },
-/* harmony export */   _I: function() { return /* binding */ commandFailure; },
-/* harmony export */   j3: function() { return /* binding */ runScript; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+__webpack_require__.d(__webpack_exports__, {
+IV: function() { return /* binding */ explainStderr; },
+Ys: function() { return /* binding */ describeHost; },
+_I: function() { return /* binding */ commandFailure; },
+j3: function() { return /* binding */ runScript; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 
 
 
@@ -15737,30 +15585,30 @@ const runScript = async (session, script) => {
 /***/ 2311:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AA: function() { return /* binding */ unprivilegedTools; },
-/* harmony export */   Cc: function() { return /* binding */ withScratchDir; },
-/* harmony export */   De: function() { return /* binding */ withScratchEtcd; },
-/* harmony export */   T0: function() { return /* binding */ withNewSnapshotRestored; },
-/* harmony export */   gB: function() { return /* binding */ MAX_ANSWER_BYTES; },
-/* harmony export */   j: function() { return /* binding */ whileScriptRuns; },
-/* harmony export */   oV: function() { return /* binding */ dataEtcdctl; },
-/* harmony export */   sI: function() { return /* binding */ withScratchRelease; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(15687);
-/* harmony import */ var _release_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(87790);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(57568);
-/* harmony import */ var _temporary_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69097);
+__webpack_require__.d(__webpack_exports__, {
+AA: function() { return /* binding */ unprivilegedTools; },
+Cc: function() { return /* binding */ withScratchDir; },
+De: function() { return /* binding */ withScratchEtcd; },
+T0: function() { return /* binding */ withNewSnapshotRestored; },
+gB: function() { return /* binding */ MAX_ANSWER_BYTES; },
+j: function() { return /* binding */ whileScriptRuns; },
+oV: function() { return /* binding */ dataEtcdctl; },
+sI: function() { return /* binding */ withScratchRelease; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
+var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25974);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(15687);
+var _release_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(87790);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(57568);
+var _temporary_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(69097);
 
 
 
@@ -15951,29 +15799,29 @@ for (const [name, script] of Object.entries(sh_namespaceObject.P)) {
 /***/ 39609:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bn: function() { return /* binding */ serviceJournal; },
-/* harmony export */   E6: function() { return /* binding */ serviceStatus; },
-/* harmony export */   Et: function() { return /* binding */ parseServiceState; },
-/* harmony export */   Hb: function() { return /* binding */ awaitInitialCheck; },
-/* harmony export */   IJ: function() { return /* binding */ startStopped; },
-/* harmony export */   K7: function() { return /* binding */ walDirectoryExists; },
-/* harmony export */   PE: function() { return /* binding */ restartService; },
-/* harmony export */   QM: function() { return /* binding */ peersWithOpenStream; },
-/* harmony export */   bd: function() { return /* binding */ parseAuditLine; },
-/* harmony export */   cI: function() { return /* binding */ lastStartJournal; },
-/* harmony export */   hZ: function() { return /* binding */ lastCrashJournal; },
-/* harmony export */   kk: function() { return /* binding */ auditLine; },
-/* harmony export */   kl: function() { return /* binding */ rejectedConnections; },
-/* harmony export */   v3: function() { return /* binding */ writeAuditEntry; },
-/* harmony export */   xq: function() { return /* binding */ enableAndStart; },
-/* harmony export */   zl: function() { return /* binding */ readServiceState; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
-/* harmony import */ var _site_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37451);
+__webpack_require__.d(__webpack_exports__, {
+Bn: function() { return /* binding */ serviceJournal; },
+E6: function() { return /* binding */ serviceStatus; },
+Et: function() { return /* binding */ parseServiceState; },
+Hb: function() { return /* binding */ awaitInitialCheck; },
+IJ: function() { return /* binding */ startStopped; },
+K7: function() { return /* binding */ walDirectoryExists; },
+PE: function() { return /* binding */ restartService; },
+QM: function() { return /* binding */ peersWithOpenStream; },
+bd: function() { return /* binding */ parseAuditLine; },
+cI: function() { return /* binding */ lastStartJournal; },
+hZ: function() { return /* binding */ lastCrashJournal; },
+kk: function() { return /* binding */ auditLine; },
+kl: function() { return /* binding */ rejectedConnections; },
+v3: function() { return /* binding */ writeAuditEntry; },
+xq: function() { return /* binding */ enableAndStart; },
+zl: function() { return /* binding */ readServiceState; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
+var _site_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37451);
 
 
 
@@ -16130,16 +15978,16 @@ const restartService = async (site, killAfterSeconds) => {
 /***/ 37451:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H1: function() { return /* binding */ siteDataDir; },
-/* harmony export */   I1: function() { return /* binding */ systemctlOn; },
-/* harmony export */   dh: function() { return /* binding */ socketOnHost; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+__webpack_require__.d(__webpack_exports__, {
+H1: function() { return /* binding */ siteDataDir; },
+I1: function() { return /* binding */ systemctlOn; },
+dh: function() { return /* binding */ socketOnHost; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52718);
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 
 
 
@@ -16160,39 +16008,39 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 /***/ 1472:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A5: function() { return /* binding */ timeForTransfer; },
-/* harmony export */   BO: function() { return /* binding */ queryFreeSpace; },
-/* harmony export */   MB: function() { return /* binding */ requireRunnerSpace; },
-/* harmony export */   MW: function() { return /* binding */ storeSnapshot; },
-/* harmony export */   Po: function() { return /* binding */ checkSnapshot; },
-/* harmony export */   Vm: function() { return /* binding */ storeOnRunner; },
-/* harmony export */   XI: function() { return /* binding */ streamFromHost; },
-/* harmony export */   Zy: function() { return /* binding */ discardSnapshot; },
-/* harmony export */   s5: function() { return /* binding */ prepareSnapshot; },
-/* harmony export */   t2: function() { return /* binding */ fetchFile; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_4___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_4__);
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49024);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(71243);
-/* harmony import */ var _partial_downloads_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(43058);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56622);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+A5: function() { return /* binding */ timeForTransfer; },
+BO: function() { return /* binding */ queryFreeSpace; },
+MB: function() { return /* binding */ requireRunnerSpace; },
+MW: function() { return /* binding */ storeSnapshot; },
+Po: function() { return /* binding */ checkSnapshot; },
+Vm: function() { return /* binding */ storeOnRunner; },
+XI: function() { return /* binding */ streamFromHost; },
+Zy: function() { return /* binding */ discardSnapshot; },
+s5: function() { return /* binding */ prepareSnapshot; },
+t2: function() { return /* binding */ fetchFile; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_1__);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51455);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_2__);
+var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_3__);
+var node_stream__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_4___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_4__);
+var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25974);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5778);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49024);
+var _durable_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(1633);
+var _git_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(71243);
+var _partial_downloads_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(43058);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56622);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(57568);
 
 
 
@@ -16411,26 +16259,26 @@ const queryFreeSpace = async (session, directory) => {
 /***/ 33296:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C5: function() { return /* binding */ replaceableFiles; },
-/* harmony export */   Ev: function() { return /* binding */ swapStaged; },
-/* harmony export */   Qf: function() { return /* binding */ clearStaged; },
-/* harmony export */   Zd: function() { return /* binding */ putMemberFiles; },
-/* harmony export */   _4: function() { return /* binding */ rollbackUnitName; },
-/* harmony export */   _u: function() { return /* binding */ readMemberState; },
-/* harmony export */   cT: function() { return /* binding */ stageNext; },
-/* harmony export */   lH: function() { return /* binding */ memberStateDir; },
-/* harmony export */   vW: function() { return /* binding */ readUnconfirmedChange; },
-/* harmony export */   wL: function() { return /* binding */ HOST_DIRS; },
-/* harmony export */   x2: function() { return /* binding */ lockFailures; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(73285);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
-/* harmony import */ var _service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
+__webpack_require__.d(__webpack_exports__, {
+C5: function() { return /* binding */ replaceableFiles; },
+Ev: function() { return /* binding */ swapStaged; },
+Qf: function() { return /* binding */ clearStaged; },
+Zd: function() { return /* binding */ putMemberFiles; },
+_4: function() { return /* binding */ rollbackUnitName; },
+_u: function() { return /* binding */ readMemberState; },
+cT: function() { return /* binding */ stageNext; },
+lH: function() { return /* binding */ memberStateDir; },
+vW: function() { return /* binding */ readUnconfirmedChange; },
+wL: function() { return /* binding */ HOST_DIRS; },
+x2: function() { return /* binding */ lockFailures; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(73285);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+var _service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
 
 
 
@@ -16583,9 +16431,7 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: parseMemberHistory
 
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/cluster/roll/crash-window.ts
 
@@ -16674,13 +16520,9 @@ const settingsWindow = (entries) => {
 	return skipAcceptedCrashes(window, entries);
 };
 
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/run-script.ts
 var run_script = __webpack_require__(15687);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
-// EXTERNAL MODULE: ./src/host/service.ts
 var host_service = __webpack_require__(39609);
 ;// CONCATENATED MODULE: ./src/host/start-history.ts
 
@@ -16781,24 +16623,24 @@ const unexpectedExits = (entries) => {
 /***/ 219:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cb: function() { return /* binding */ listSnapshots; },
-/* harmony export */   Uu: function() { return /* binding */ deliverSnapshot; },
-/* harmony export */   XA: function() { return /* binding */ inspectSnapshot; },
-/* harmony export */   Yr: function() { return /* binding */ protectSnapshot; },
-/* harmony export */   Z0: function() { return /* binding */ findSnapshotOnHost; },
-/* harmony export */   _Z: function() { return /* binding */ readStoredSnapshot; },
-/* harmony export */   sS: function() { return /* binding */ unprotectSnapshots; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Cb: function() { return /* binding */ listSnapshots; },
+Uu: function() { return /* binding */ deliverSnapshot; },
+XA: function() { return /* binding */ inspectSnapshot; },
+Yr: function() { return /* binding */ protectSnapshot; },
+Z0: function() { return /* binding */ findSnapshotOnHost; },
+_Z: function() { return /* binding */ readStoredSnapshot; },
+sS: function() { return /* binding */ unprotectSnapshots; }
+});
 /* unused harmony export parseListedSnapshots */
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
-/* harmony import */ var _snapshot_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1472);
+var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+var _snapshot_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1472);
 
 
 
@@ -16960,13 +16802,13 @@ const deliverSnapshot = async (snapshot, destinations, read) => {
 /***/ 69097:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ MARKER_DIR; },
-/* harmony export */   v: function() { return /* binding */ removeTemporaryFiles; }
-/* harmony export */ });
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15687);
-/* harmony import */ var _staged_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33296);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+$: function() { return /* binding */ MARKER_DIR; },
+v: function() { return /* binding */ removeTemporaryFiles; }
+});
+var _run_script_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15687);
+var _staged_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33296);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
 
 
 
@@ -16985,13 +16827,13 @@ const removeTemporaryFiles = async (site, snapshotDir, { roots = _staged_files_j
 /***/ 43367:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   T: function() { return /* binding */ tryPortWithBash; },
-/* harmony export */   l: function() { return /* binding */ tryPortByForwarding; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87955);
-/* harmony import */ var _network_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26256);
+__webpack_require__.d(__webpack_exports__, {
+T: function() { return /* binding */ tryPortWithBash; },
+l: function() { return /* binding */ tryPortByForwarding; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87955);
+var _network_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26256);
 
 
 
@@ -17042,19 +16884,19 @@ const tryPortWithBash = async (session, address, port) => {
 /***/ 66538:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $O: function() { return /* binding */ turnMarkerPath; },
-/* harmony export */   PI: function() { return /* binding */ turnMarkerText; },
-/* harmony export */   TK: function() { return /* binding */ putTurnMarker; },
-/* harmony export */   Y4: function() { return /* binding */ parseTurnMarkers; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61077);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59938);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+$O: function() { return /* binding */ turnMarkerPath; },
+PI: function() { return /* binding */ turnMarkerText; },
+TK: function() { return /* binding */ putTurnMarker; },
+Y4: function() { return /* binding */ parseTurnMarkers; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61077);
+var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+var _history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59938);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57568);
 
 
 
@@ -17101,17 +16943,17 @@ const putTurnMarker = async (session, paths, marker) => {
 /***/ 52950:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A8: function() { return /* binding */ runEtcdctlCalls; },
-/* harmony export */   FK: function() { return /* binding */ enableAuthWithTimer; },
-/* harmony export */   nz: function() { return /* binding */ endAuthTimer; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
-/* harmony import */ var _staged_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33296);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+A8: function() { return /* binding */ runEtcdctlCalls; },
+FK: function() { return /* binding */ enableAuthWithTimer; },
+nz: function() { return /* binding */ endAuthTimer; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15687);
+var _staged_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33296);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
 
 
 
@@ -17212,17 +17054,17 @@ const endAuthTimer = async (site, action) => {
 /***/ 67024:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   cJ: function() { return /* binding */ Cancelled; },
-/* harmony export */   e$: function() { return /* binding */ askQuestion; },
-/* harmony export */   l7: function() { return /* binding */ terminalPrompt; }
-/* harmony export */ });
-/* harmony import */ var node_readline__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80481);
-/* harmony import */ var node_readline__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_readline__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+cJ: function() { return /* binding */ Cancelled; },
+e$: function() { return /* binding */ askQuestion; },
+l7: function() { return /* binding */ terminalPrompt; }
+});
+var node_readline__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(80481);
+var node_readline__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_readline__WEBPACK_IMPORTED_MODULE_0__);
+var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 
 
 
@@ -17291,21 +17133,21 @@ const askQuestion = async ({ print, prompt }, { text, given, suggested, check, k
 /***/ 81476:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $l: function() { return /* binding */ leavesCheckout; },
-/* harmony export */   Cs: function() { return /* binding */ openClustersFile; },
-/* harmony export */   Nu: function() { return /* binding */ selectCluster; },
-/* harmony export */   Rc: function() { return /* binding */ referencedFiles; },
-/* harmony export */   wx: function() { return /* binding */ isForPullRequest; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81367);
-/* harmony import */ var _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62493);
-/* harmony import */ var _looks_secret_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77190);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+$l: function() { return /* binding */ leavesCheckout; },
+Cs: function() { return /* binding */ openClustersFile; },
+Nu: function() { return /* binding */ selectCluster; },
+Rc: function() { return /* binding */ referencedFiles; },
+wx: function() { return /* binding */ isForPullRequest; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81367);
+var _clusters_file_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62493);
+var _looks_secret_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77190);
+var _table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85541);
 
 
 
@@ -17394,23 +17236,23 @@ const leavesCheckout = (path) => {
 /***/ 62493:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AH: function() { return /* binding */ FILE_KEYS; },
-/* harmony export */   GP: function() { return /* binding */ COMMAND_INPUTS; },
-/* harmony export */   JG: function() { return /* binding */ parseClustersFile; },
-/* harmony export */   OD: function() { return /* binding */ DISCOURAGED_IN_FILE; },
-/* harmony export */   ZW: function() { return /* binding */ CLUSTERS_FILE; },
-/* harmony export */   aZ: function() { return /* binding */ MAX_PROBLEMS; },
-/* harmony export */   be: function() { return /* binding */ MAX_WAVE; },
-/* harmony export */   eF: function() { return /* binding */ isFileKey; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+AH: function() { return /* binding */ FILE_KEYS; },
+GP: function() { return /* binding */ COMMAND_INPUTS; },
+JG: function() { return /* binding */ parseClustersFile; },
+OD: function() { return /* binding */ DISCOURAGED_IN_FILE; },
+ZW: function() { return /* binding */ CLUSTERS_FILE; },
+aZ: function() { return /* binding */ MAX_PROBLEMS; },
+be: function() { return /* binding */ MAX_WAVE; },
+eF: function() { return /* binding */ isFileKey; }
+});
 /* unused harmony export MAX_CLUSTERS */
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
-/* harmony import */ var _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77190);
-/* harmony import */ var _mirror_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95754);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
-/* harmony import */ var _yaml_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58736);
-/* harmony import */ var _yaml_tree_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25187);
+var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
+var _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77190);
+var _mirror_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95754);
+var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
+var _yaml_errors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58736);
+var _yaml_tree_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25187);
 
 
 
@@ -17606,14 +17448,14 @@ const mappingProblem = (key) => {
 /***/ 75705:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A3: function() { return /* binding */ reportEmptyItems; },
-/* harmony export */   B2: function() { return /* binding */ EMPTY_ITEM_ADVICE; },
-/* harmony export */   nQ: function() { return /* binding */ describeEmptyItems; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+A3: function() { return /* binding */ reportEmptyItems; },
+B2: function() { return /* binding */ EMPTY_ITEM_ADVICE; },
+nQ: function() { return /* binding */ describeEmptyItems; }
+});
 /* unused harmony export LIST_INPUTS */
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
+var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
+var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
 
 
 const LINE_END = /\n/;
@@ -17655,10 +17497,10 @@ const reportEmptyItems = (form) => {
 /***/ 75919:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: function() { return /* binding */ readEtcdUser; },
-/* harmony export */   l: function() { return /* binding */ etcdLoginOf; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+S: function() { return /* binding */ readEtcdUser; },
+l: function() { return /* binding */ etcdLoginOf; }
+});
 const CONTROL = /\p{Cc}/u;
 const readEtcdUser = (form) => {
 	const [user, password] = [form.text('etcd-user'), form.text('etcd-password')];
@@ -17692,37 +17534,21 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: readMetricsUrls
 
-// EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
-// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
 var catalogue = __webpack_require__(15927);
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
 var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/releases/downgrade-flags.ts
 var downgrade_flags = __webpack_require__(24984);
-// EXTERNAL MODULE: ./src/etcd/validation/validate.ts + 4 modules
 var validate = __webpack_require__(61314);
-// EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
-// EXTERNAL MODULE: ./src/inputs/layout.ts
 var layout = __webpack_require__(39967);
-// EXTERNAL MODULE: ./src/inputs/list.ts
 var list = __webpack_require__(34233);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
 var parse = __webpack_require__(13718);
-// EXTERNAL MODULE: ./src/etcd/unit/service-settings.ts
 var service_settings = __webpack_require__(63074);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 ;// CONCATENATED MODULE: ./src/inputs/systemd-settings.ts
 
@@ -17982,14 +17808,14 @@ const checkLowPorts = (form, ports, user) => {
 /***/ 51966:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F: function() { return /* binding */ readForgeInputs; },
-/* harmony export */   L: function() { return /* binding */ FROM_PULL_REQUEST; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13718);
-/* harmony import */ var _safeguards_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64502);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+F: function() { return /* binding */ readForgeInputs; },
+L: function() { return /* binding */ FROM_PULL_REQUEST; }
+});
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _parse_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13718);
+var _safeguards_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(64502);
+var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
 
 
 
@@ -18033,16 +17859,16 @@ const readForgeInputs = (form, requested, env) => {
 /***/ 72639:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DG: function() { return /* binding */ createForm; },
-/* harmony export */   "in": function() { return /* binding */ rejectInvalidUtf8; },
-/* harmony export */   l4: function() { return /* binding */ rejectMisplacedSecrets; },
-/* harmony export */   vJ: function() { return /* binding */ ifComplete; }
-/* harmony export */ });
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
-/* harmony import */ var _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77190);
-/* harmony import */ var _secret_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94165);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+DG: function() { return /* binding */ createForm; },
+"in": function() { return /* binding */ rejectInvalidUtf8; },
+l4: function() { return /* binding */ rejectMisplacedSecrets; },
+vJ: function() { return /* binding */ ifComplete; }
+});
+var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
+var _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77190);
+var _secret_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94165);
+var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
 
 
 
@@ -18168,19 +17994,12 @@ __webpack_require__.d(__webpack_exports__, {
   G: function() { return /* binding */ hostsAsList; }
 });
 
-// EXTERNAL MODULE: ./src/inputs/list.ts
 var list = __webpack_require__(34233);
-// EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
 var parse = __webpack_require__(13718);
 ;// CONCATENATED MODULE: ./src/inputs/inventory/member-line.ts
 
@@ -18309,11 +18128,8 @@ const addressWarnings = (host, advertised, address, listen) => {
 	return [{ line: etcdAddress.line, rule }];
 };
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/inputs/yaml-tree.ts
 var yaml_tree = __webpack_require__(25187);
-// EXTERNAL MODULE: ./src/inputs/inventory/model.ts
 var model = __webpack_require__(82079);
 ;// CONCATENATED MODULE: ./src/inputs/inventory/host-pattern.ts
 
@@ -18653,7 +18469,6 @@ const shlexSplit = (text) => {
 	return quote === '' ? words : undefined;
 };
 
-// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
 var looks_secret = __webpack_require__(77190);
 ;// CONCATENATED MODULE: ./src/inputs/inventory/resolve.ts
 
@@ -18842,7 +18657,6 @@ const firstDistinctErrors = (errors) => {
 	return [...distinct.values()];
 };
 
-// EXTERNAL MODULE: ./src/inputs/terraform-output.ts
 var terraform_output = __webpack_require__(15307);
 ;// CONCATENATED MODULE: ./src/inputs/hosts-text.ts
 
@@ -18881,15 +18695,15 @@ const hostsAsList = (parts, { label, given, readFile }) => {
 /***/ 82079:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Mg: function() { return /* binding */ ensureGroup; },
-/* harmony export */   R1: function() { return /* binding */ IMPLICIT_GROUPS; },
-/* harmony export */   UO: function() { return /* binding */ emptyInventory; },
-/* harmony export */   XL: function() { return /* binding */ addChildGroup; },
-/* harmony export */   Yv: function() { return /* binding */ INVENTORY_LIMITS; },
-/* harmony export */   Z0: function() { return /* binding */ UNQUOTED_TEMPLATE; },
-/* harmony export */   kM: function() { return /* binding */ isOverLimit; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Mg: function() { return /* binding */ ensureGroup; },
+R1: function() { return /* binding */ IMPLICIT_GROUPS; },
+UO: function() { return /* binding */ emptyInventory; },
+XL: function() { return /* binding */ addChildGroup; },
+Yv: function() { return /* binding */ INVENTORY_LIMITS; },
+Z0: function() { return /* binding */ UNQUOTED_TEMPLATE; },
+kM: function() { return /* binding */ isOverLimit; }
+});
 const INVENTORY_LIMITS = {
 	bytes: 1024 * 1024,
 	groups: 10_000,
@@ -18935,19 +18749,19 @@ const addChildGroup = (parent, child) => {
 /***/ 39967:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M0: function() { return /* binding */ readInputsLeftToCluster; },
-/* harmony export */   T4: function() { return /* binding */ readLayout; },
-/* harmony export */   _K: function() { return /* binding */ isSetToNone; },
-/* harmony export */   iw: function() { return /* binding */ explicitPathsAndPorts; },
-/* harmony export */   tt: function() { return /* binding */ readTlsRequest; },
-/* harmony export */   z9: function() { return /* binding */ pathProblem; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72639);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13718);
+__webpack_require__.d(__webpack_exports__, {
+M0: function() { return /* binding */ readInputsLeftToCluster; },
+T4: function() { return /* binding */ readLayout; },
+_K: function() { return /* binding */ isSetToNone; },
+iw: function() { return /* binding */ explicitPathsAndPorts; },
+tt: function() { return /* binding */ readTlsRequest; },
+z9: function() { return /* binding */ pathProblem; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _form_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72639);
+var _parse_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13718);
 
 
 
@@ -19110,31 +18924,31 @@ const reportWalInsideDataDir = ({ 'data-dir': data, 'wal-dir': wal }, reject) =>
 /***/ 34233:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bl: function() { return /* binding */ tryParseJson; },
-/* harmony export */   Ds: function() { return /* binding */ BETWEEN_FLAGS; },
-/* harmony export */   E1: function() { return /* binding */ parseList; },
-/* harmony export */   E9: function() { return /* binding */ EMPTY_ITEM; },
-/* harmony export */   Ih: function() { return /* binding */ BETWEEN_ITEMS; },
-/* harmony export */   Vp: function() { return /* binding */ joinItems; },
-/* harmony export */   W8: function() { return /* binding */ withoutPaddingAndQuotes; },
-/* harmony export */   _5: function() { return /* binding */ MAX_ITEMS; },
-/* harmony export */   cj: function() { return /* binding */ FRAMING_LINE; },
-/* harmony export */   d1: function() { return /* binding */ unpackList; },
-/* harmony export */   i0: function() { return /* binding */ hasTooManyItems; },
-/* harmony export */   i4: function() { return /* binding */ listLines; },
-/* harmony export */   m4: function() { return /* binding */ itemsWithEmpty; },
-/* harmony export */   mL: function() { return /* binding */ listParser; },
-/* harmony export */   qs: function() { return /* binding */ listRows; },
-/* harmony export */   sp: function() { return /* binding */ withoutComment; },
-/* harmony export */   zS: function() { return /* binding */ findNameColumn; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Bl: function() { return /* binding */ tryParseJson; },
+Ds: function() { return /* binding */ BETWEEN_FLAGS; },
+E1: function() { return /* binding */ parseList; },
+E9: function() { return /* binding */ EMPTY_ITEM; },
+Ih: function() { return /* binding */ BETWEEN_ITEMS; },
+Vp: function() { return /* binding */ joinItems; },
+W8: function() { return /* binding */ withoutPaddingAndQuotes; },
+_5: function() { return /* binding */ MAX_ITEMS; },
+cj: function() { return /* binding */ FRAMING_LINE; },
+d1: function() { return /* binding */ unpackList; },
+i0: function() { return /* binding */ hasTooManyItems; },
+i4: function() { return /* binding */ listLines; },
+m4: function() { return /* binding */ itemsWithEmpty; },
+mL: function() { return /* binding */ listParser; },
+qs: function() { return /* binding */ listRows; },
+sp: function() { return /* binding */ withoutComment; },
+zS: function() { return /* binding */ findNameColumn; }
+});
 /* unused harmony exports findItemInComment, findWrongCommentSign, looksLikeItem, itemPrefixes, findTitle */
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
-/* harmony import */ var _terraform_output_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15307);
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
+var _terraform_output_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15307);
 
 
 
@@ -19366,14 +19180,14 @@ const withoutPaddingAndQuotes = (text) => {
 /***/ 77190:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S7: function() { return /* binding */ containsPrivateKey; },
-/* harmony export */   aF: function() { return /* binding */ containsPem; },
-/* harmony export */   n0: function() { return /* binding */ looksSecret; },
-/* harmony export */   vf: function() { return /* binding */ looksLikeKeyLine; }
-/* harmony export */ });
-/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
-/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
+__webpack_require__.d(__webpack_exports__, {
+S7: function() { return /* binding */ containsPrivateKey; },
+aF: function() { return /* binding */ containsPem; },
+n0: function() { return /* binding */ looksSecret; },
+vf: function() { return /* binding */ looksLikeKeyLine; }
+});
+var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
+var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
 
 const MAX_LAYERS = 3;
 const PRIVATE = /PRIVATE KEY|PRIVATEKEY---|---- BEGIN SSH2 ENC|PuTTY-User-Key-File|openssh-key-v1/i;
@@ -19429,17 +19243,17 @@ const looksLikeKeyLine = (text) => KEY_LINE.test(text) && (!text.startsWith('/')
 /***/ 5018:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   m: function() { return /* binding */ readMembers; },
-/* harmony export */   u: function() { return /* binding */ resolveTarget; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _inventory_model_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82079);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
-/* harmony import */ var _parse_host_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49329);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13718);
+__webpack_require__.d(__webpack_exports__, {
+m: function() { return /* binding */ readMembers; },
+u: function() { return /* binding */ resolveTarget; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _inventory_model_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(82079);
+var _list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
+var _parse_host_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49329);
+var _parse_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13718);
 
 
 
@@ -19584,16 +19398,16 @@ const formatFailureCount = (count) => count === 0 ? 'no failure' : count === 1 ?
 /***/ 95754:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q2: function() { return /* binding */ parseBaseUrl; },
-/* harmony export */   Ut: function() { return /* binding */ mirrorSecretsIn; },
-/* harmony export */   We: function() { return /* binding */ containsMirrorLogin; }
-/* harmony export */ });
-/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
-/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13718);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+Q2: function() { return /* binding */ parseBaseUrl; },
+Ut: function() { return /* binding */ mirrorSecretsIn; },
+We: function() { return /* binding */ containsMirrorLogin; }
+});
+var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
+var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _parse_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13718);
+var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
 
 
 
@@ -19633,18 +19447,18 @@ const containsMirrorLogin = (input, text) => input === 'download-base-url' && !t
 /***/ 49329:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O2: function() { return /* binding */ parseHostLine; },
-/* harmony export */   O5: function() { return /* binding */ parseLoginName; },
-/* harmony export */   W5: function() { return /* binding */ isLogin; },
-/* harmony export */   qd: function() { return /* binding */ parseMemberAddress; },
-/* harmony export */   vW: function() { return /* binding */ parseSshTarget; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O2: function() { return /* binding */ parseHostLine; },
+O5: function() { return /* binding */ parseLoginName; },
+W5: function() { return /* binding */ isLogin; },
+qd: function() { return /* binding */ parseMemberAddress; },
+vW: function() { return /* binding */ parseSshTarget; }
+});
 /* unused harmony export isLoopbackAddressOrName */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13718);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+var _parse_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(13718);
+var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
 
 
 
@@ -19836,15 +19650,15 @@ const unexpectedWordError = (word) => {
 /***/ 88982:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AY: function() { return /* binding */ archiveDigestParser; },
-/* harmony export */   NW: function() { return /* binding */ ambiguousReleases; },
-/* harmony export */   gX: function() { return /* binding */ parseVersionInput; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(20532);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13718);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+AY: function() { return /* binding */ archiveDigestParser; },
+NW: function() { return /* binding */ ambiguousReleases; },
+gX: function() { return /* binding */ parseVersionInput; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
+var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(20532);
+var _parse_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(13718);
+var _table_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(85541);
 
 
 
@@ -19902,40 +19716,40 @@ const ambiguousReleases = (digests) => {
 /***/ 13718:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ak: function() { return /* binding */ parseAgeRecipient; },
-/* harmony export */   Bk: function() { return /* binding */ parseEndpoint; },
-/* harmony export */   Bp: function() { return /* binding */ parseDirectory; },
-/* harmony export */   CY: function() { return /* binding */ parseOnlyCrashed; },
-/* harmony export */   Ci: function() { return /* binding */ parseSubject; },
-/* harmony export */   Hy: function() { return /* binding */ parseClusterId; },
-/* harmony export */   LB: function() { return /* binding */ parseMemberName; },
-/* harmony export */   QW: function() { return /* binding */ parseSan; },
-/* harmony export */   TH: function() { return /* binding */ durationUpTo; },
-/* harmony export */   X7: function() { return /* binding */ choiceParser; },
-/* harmony export */   ce: function() { return /* binding */ parseDefragThreshold; },
-/* harmony export */   di: function() { return /* binding */ portParser; },
-/* harmony export */   f$: function() { return /* binding */ parseHttpUrl; },
-/* harmony export */   mG: function() { return /* binding */ parseEtcdFlag; },
-/* harmony export */   o4: function() { return /* binding */ integerParser; },
-/* harmony export */   o5: function() { return /* binding */ parseServiceUser; },
-/* harmony export */   oc: function() { return /* binding */ parseStopAfter; },
-/* harmony export */   or: function() { return /* binding */ parseAddress; },
-/* harmony export */   qE: function() { return /* binding */ parseServiceName; },
-/* harmony export */   re: function() { return /* binding */ hostForUrl; },
-/* harmony export */   tz: function() { return /* binding */ parseSha256; },
-/* harmony export */   xZ: function() { return /* binding */ parseClusterToken; },
-/* harmony export */   yG: function() { return /* binding */ parseBoolean; },
-/* harmony export */   yL: function() { return /* binding */ oneOf; }
-/* harmony export */ });
-/* harmony import */ var _scure_base__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(64929);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
-/* harmony import */ var _spec_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27026);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+Ak: function() { return /* binding */ parseAgeRecipient; },
+Bk: function() { return /* binding */ parseEndpoint; },
+Bp: function() { return /* binding */ parseDirectory; },
+CY: function() { return /* binding */ parseOnlyCrashed; },
+Ci: function() { return /* binding */ parseSubject; },
+Hy: function() { return /* binding */ parseClusterId; },
+LB: function() { return /* binding */ parseMemberName; },
+QW: function() { return /* binding */ parseSan; },
+TH: function() { return /* binding */ durationUpTo; },
+X7: function() { return /* binding */ choiceParser; },
+ce: function() { return /* binding */ parseDefragThreshold; },
+di: function() { return /* binding */ portParser; },
+f$: function() { return /* binding */ parseHttpUrl; },
+mG: function() { return /* binding */ parseEtcdFlag; },
+o4: function() { return /* binding */ integerParser; },
+o5: function() { return /* binding */ parseServiceUser; },
+oc: function() { return /* binding */ parseStopAfter; },
+or: function() { return /* binding */ parseAddress; },
+qE: function() { return /* binding */ parseServiceName; },
+re: function() { return /* binding */ hostForUrl; },
+tz: function() { return /* binding */ parseSha256; },
+xZ: function() { return /* binding */ parseClusterToken; },
+yG: function() { return /* binding */ parseBoolean; },
+yL: function() { return /* binding */ oneOf; }
+});
+var _scure_base__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(64929);
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+var _spec_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27026);
+var _table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85541);
 
 
 
@@ -20250,14 +20064,14 @@ const parseHttpUrl = (text) => {
 /***/ 27273:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   bT: function() { return /* binding */ ENDS_WITH_STAR; },
-/* harmony export */   kx: function() { return /* binding */ PREFIX_EXAMPLE; },
-/* harmony export */   mC: function() { return /* binding */ parsePrefixes; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+bT: function() { return /* binding */ ENDS_WITH_STAR; },
+kx: function() { return /* binding */ PREFIX_EXAMPLE; },
+mC: function() { return /* binding */ parsePrefixes; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
+var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
 
 
 
@@ -20385,35 +20199,20 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: checkHostsOrEndpoints, deepFreeze, readDefragPolicy, readEndpoints, readForceNewCluster, readHealthPolicy, readRolloutSettings, readSnapshotPolicy
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/pki/authority.ts
 var authority = __webpack_require__(3133);
-// EXTERNAL MODULE: ./src/pki/ca-bundle.ts
 var ca_bundle = __webpack_require__(3455);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
 var certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/der.ts
 var der = __webpack_require__(52787);
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/pki/issuer.ts
 var issuer = __webpack_require__(44821);
-// EXTERNAL MODULE: ./src/pki/verify.ts + 1 modules
 var verify = __webpack_require__(81151);
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
 ;// CONCATENATED MODULE: ./src/inputs/client-pair.ts
 
@@ -20500,7 +20299,6 @@ const leafProblems = (leaf, now) => {
 	return rules;
 };
 
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 ;// CONCATENATED MODULE: ./src/inputs/destinations.ts
 
@@ -20527,17 +20325,11 @@ const checkSnapshotDownload = (form, requested, env) => {
 		form.warn('snapshot-encrypt-to is empty, so snapshots are stored unencrypted in the CI workspace, where later steps may upload them; set snapshot-encrypt-to, or set snapshot-download to a directory outside the workspace');
 };
 
-// EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
-// EXTERNAL MODULE: ./src/inputs/layout.ts
 var inputs_layout = __webpack_require__(39967);
-// EXTERNAL MODULE: ./src/inputs/list.ts
 var list = __webpack_require__(34233);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
 var parse = __webpack_require__(13718);
-// EXTERNAL MODULE: ./src/inputs/secret-text.ts
 var secret_text = __webpack_require__(94165);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
 ;// CONCATENATED MODULE: ./src/inputs/certificates.ts
 
@@ -20751,13 +20543,9 @@ const violatedConstraints = ({ caPem, issuerPem }, sans, at) => {
 };
 const isAmongSans = ({ dns, ips }, name) => dns.includes(name) || ips.includes(name);
 
-// EXTERNAL MODULE: ./src/inputs/empty-items.ts
 var empty_items = __webpack_require__(75705);
-// EXTERNAL MODULE: ./src/inputs/etcd-login.ts
 var etcd_login = __webpack_require__(75919);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts + 1 modules
 var etcd = __webpack_require__(91562);
-// EXTERNAL MODULE: ./src/health/kind.ts
 var health_kind = __webpack_require__(41898);
 ;// CONCATENATED MODULE: ./src/inputs/fail-on.ts
 
@@ -20781,9 +20569,7 @@ const parseFailOn = (text) => {
 	return (0,table/* good */.uw)(kinds.length > 0 ? { failsOnKinds: kinds } : {});
 };
 
-// EXTERNAL MODULE: ./src/inputs/forge.ts
 var forge = __webpack_require__(51966);
-// EXTERNAL MODULE: ./src/inputs/members.ts
 var inputs_members = __webpack_require__(5018);
 ;// CONCATENATED MODULE: ./src/inputs/refusal.ts
 
@@ -20808,15 +20594,10 @@ const invalidInputsFailure = (form, { problems: sourceProblems, fallbackFiles, c
 	}));
 };
 
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
 var release_warning = __webpack_require__(48969);
-// EXTERNAL MODULE: ./src/inputs/mirror.ts
 var inputs_mirror = __webpack_require__(95754);
-// EXTERNAL MODULE: ./src/inputs/parse-release.ts
 var parse_release = __webpack_require__(88982);
 ;// CONCATENATED MODULE: ./src/inputs/release.ts
 
@@ -20907,19 +20688,12 @@ const pathKind = (path) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/inputs/restore.ts
 var restore = __webpack_require__(3467);
-// EXTERNAL MODULE: ./src/inputs/safeguards.ts
 var safeguards = __webpack_require__(64502);
-// EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/ssh.ts
 var inputs_ssh = __webpack_require__(18043);
-// EXTERNAL MODULE: ./src/cluster/auth/users.ts
 var users = __webpack_require__(46501);
-// EXTERNAL MODULE: ./src/cluster/keys/prefixes.ts
 var keys_prefixes = __webpack_require__(53935);
-// EXTERNAL MODULE: ./src/inputs/prefixes.ts
 var inputs_prefixes = __webpack_require__(27273);
 ;// CONCATENATED MODULE: ./src/inputs/user-passwords.ts
 
@@ -20990,7 +20764,6 @@ const checkUserPasswords = (form, users, { requested, enablesAuth }) => {
 		form.reject('user-passwords', (0,table/* emptySecretError */.CM)(form.wording, 'user-passwords', `, but ${names} must have one`));
 };
 
-// EXTERNAL MODULE: ./src/inputs/yaml-tree.ts
 var yaml_tree = __webpack_require__(25187);
 ;// CONCATENATED MODULE: ./src/inputs/users.ts
 
@@ -21418,15 +21191,15 @@ const wantsSummary = (read) => {
 /***/ 34676:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   m: function() { return /* binding */ parseRestoreFrom; },
-/* harmony export */   r: function() { return /* binding */ parseRestoreTime; }
-/* harmony export */ });
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+m: function() { return /* binding */ parseRestoreFrom; },
+r: function() { return /* binding */ parseRestoreTime; }
+});
+var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
 
 
 
@@ -21506,21 +21279,21 @@ const parseRestoreFrom = (text, snapshotDir, isOnRunner) => {
 /***/ 3467:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Nt: function() { return /* binding */ readOperationSpecificInputs; },
-/* harmony export */   Rm: function() { return /* binding */ readGoneMembers; },
-/* harmony export */   V_: function() { return /* binding */ ageIdentitiesIn; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _scure_base__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64929);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72639);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13718);
-/* harmony import */ var _prefixes_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27273);
-/* harmony import */ var _restore_from_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34676);
-/* harmony import */ var _secret_text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(94165);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+Nt: function() { return /* binding */ readOperationSpecificInputs; },
+Rm: function() { return /* binding */ readGoneMembers; },
+V_: function() { return /* binding */ ageIdentitiesIn; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var _scure_base__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(64929);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _form_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72639);
+var _parse_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13718);
+var _prefixes_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27273);
+var _restore_from_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34676);
+var _secret_text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(94165);
+var _table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(85541);
 
 
 
@@ -21675,15 +21448,15 @@ const readOperationSpecificInputs = (form, requested, members = []) => {
 /***/ 64502:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ reportEmptyGuards; },
-/* harmony export */   V: function() { return /* binding */ rejectingMissingPlaceholder; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20532);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
-/* harmony import */ var _parse_release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88982);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ reportEmptyGuards; },
+V: function() { return /* binding */ rejectingMissingPlaceholder; }
+});
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20532);
+var _list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
+var _parse_release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88982);
+var _table_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85541);
 
 
 
@@ -21739,18 +21512,18 @@ const FALLBACK_RULE = 'is the fallback for an empty value; check that the variab
 /***/ 94165:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AP: function() { return /* binding */ decodeKeyFile; },
-/* harmony export */   NA: function() { return /* binding */ plainOrBase64; },
-/* harmony export */   Oe: function() { return /* binding */ passwordLinesIn; },
-/* harmony export */   mE: function() { return /* binding */ cleanPem; },
-/* harmony export */   qW: function() { return /* binding */ whyNotPem; },
-/* harmony export */   xF: function() { return /* binding */ MAX_PASSWORD_LINES; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _looks_secret_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77190);
+__webpack_require__.d(__webpack_exports__, {
+AP: function() { return /* binding */ decodeKeyFile; },
+NA: function() { return /* binding */ plainOrBase64; },
+Oe: function() { return /* binding */ passwordLinesIn; },
+mE: function() { return /* binding */ cleanPem; },
+qW: function() { return /* binding */ whyNotPem; },
+xF: function() { return /* binding */ MAX_PASSWORD_LINES; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+var _looks_secret_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77190);
 
 
 
@@ -21820,18 +21593,18 @@ const passwordLinesIn = (text) => text.split(/\r\n|\r|\n/, MAX_PASSWORD_LINES + 
 /***/ 73332:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   V: function() { return /* binding */ secretTexts; },
-/* harmony export */   b: function() { return /* binding */ gatherSecrets; }
-/* harmony export */ });
-/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
-/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77190);
-/* harmony import */ var _mirror_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95754);
-/* harmony import */ var _restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3467);
-/* harmony import */ var _secret_text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(94165);
-/* harmony import */ var _ssh_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(18043);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+V: function() { return /* binding */ secretTexts; },
+b: function() { return /* binding */ gatherSecrets; }
+});
+var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+var node_util__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_0__);
+var _looks_secret_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77190);
+var _mirror_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95754);
+var _restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(3467);
+var _secret_text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(94165);
+var _ssh_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(18043);
+var _table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85541);
 
 
 
@@ -21900,25 +21673,15 @@ __webpack_require__.d(__webpack_exports__, {
   ms: function() { return /* binding */ userKnownHosts; }
 });
 
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
 var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
 var chosen_cluster = __webpack_require__(81476);
-// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
-// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 7 modules
 var hosts_text = __webpack_require__(98102);
-// EXTERNAL MODULE: ./src/inputs/mirror.ts
 var mirror = __webpack_require__(95754);
-// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
 var looks_secret = __webpack_require__(77190);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 ;// CONCATENATED MODULE: ./src/inputs/misplaced-values.ts
 
@@ -21941,7 +21704,6 @@ const secretOnCommandLine = (name) => ({
 	example: `--${name}=@/run/secrets/${name}`,
 });
 
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
 ;// CONCATENATED MODULE: ./src/inputs/variables.ts
 
@@ -22234,29 +21996,29 @@ const userKnownHosts = (env, readFile) => {
 /***/ 18043:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bf: function() { return /* binding */ readSshDefaults; },
-/* harmony export */   FA: function() { return /* binding */ checkKnownHosts; },
-/* harmony export */   Sn: function() { return /* binding */ checkSshCertificate; },
-/* harmony export */   d4: function() { return /* binding */ readSsh; },
-/* harmony export */   fq: function() { return /* binding */ rejectUnknownHosts; },
-/* harmony export */   gR: function() { return /* binding */ readProxyCommand; },
-/* harmony export */   ns: function() { return /* binding */ cleanSshCertificate; },
-/* harmony export */   yw: function() { return /* binding */ cleanKnownHosts; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64810);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63907);
-/* harmony import */ var _ssh_wire_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63529);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48992);
-/* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72639);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34233);
-/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5018);
-/* harmony import */ var _parse_host_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(49329);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(13718);
-/* harmony import */ var _secret_text_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(94165);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+Bf: function() { return /* binding */ readSshDefaults; },
+FA: function() { return /* binding */ checkKnownHosts; },
+Sn: function() { return /* binding */ checkSshCertificate; },
+d4: function() { return /* binding */ readSsh; },
+fq: function() { return /* binding */ rejectUnknownHosts; },
+gR: function() { return /* binding */ readProxyCommand; },
+ns: function() { return /* binding */ cleanSshCertificate; },
+yw: function() { return /* binding */ cleanKnownHosts; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _ssh_dial_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64810);
+var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62979);
+var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63907);
+var _ssh_wire_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63529);
+var _text_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48992);
+var _form_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(72639);
+var _list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34233);
+var _members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5018);
+var _parse_host_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(49329);
+var _parse_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(13718);
+var _secret_text_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(94165);
+var _table_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(85541);
 
 
 
@@ -22458,9 +22220,9 @@ const checkSshCertificate = (form, now) => {
 /***/ 15307:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   o: function() { return /* binding */ findTerraformMistake; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+o: function() { return /* binding */ findTerraformMistake; }
+});
 const FORMS = [
 	[
 		/^\[command\][^\s#;]|^::debug::/m,
@@ -22495,11 +22257,11 @@ const findTerraformMistake = (text) => {
 /***/ 39039:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: function() { return /* binding */ expandTilde; }
-/* harmony export */ });
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
+__webpack_require__.d(__webpack_exports__, {
+X: function() { return /* binding */ expandTilde; }
+});
+var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
+var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
 // The post step bundles this file, so it imports nothing of the other inputs.
 
 const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,node_os__WEBPACK_IMPORTED_MODULE_0__.homedir)());
@@ -22510,12 +22272,12 @@ const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () =
 /***/ 58736:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   NG: function() { return /* binding */ mergeConflictsIn; },
-/* harmony export */   Ul: function() { return /* binding */ explainYamlErrors; },
-/* harmony export */   i6: function() { return /* binding */ unusualSpacesIn; },
-/* harmony export */   lr: function() { return /* binding */ MAX_DEPTH; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+NG: function() { return /* binding */ mergeConflictsIn; },
+Ul: function() { return /* binding */ explainYamlErrors; },
+i6: function() { return /* binding */ unusualSpacesIn; },
+lr: function() { return /* binding */ MAX_DEPTH; }
+});
 const MAX_DEPTH = 20;
 const VALUE_RULES = {
 	BAD_SCALAR_START: "has a value that YAML accepts only in quotes, such as '@ca.pem'",
@@ -22596,12 +22358,12 @@ const structureError = (text, { code, message, pos }, yamlErrors, lineAt) => {
 /***/ 25187:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   _: function() { return /* binding */ readYamlTree; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+_: function() { return /* binding */ readYamlTree; }
+});
 /* unused harmony export MAX_EXPANDED */
-/* harmony import */ var _etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90851);
-/* harmony import */ var _yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58736);
+var _etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90851);
+var _yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58736);
 
 
 const MAX_EXPANDED = 16 * 1024 * 1024;
@@ -22737,11 +22499,11 @@ const entriesOfMap = (map, lineAbove, depth, walk) => {
 /***/ 9568:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CI: function() { return /* binding */ partsOf; },
-/* harmony export */   e4: function() { return /* binding */ renderMessage; },
-/* harmony export */   mB: function() { return /* binding */ ofMember; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+CI: function() { return /* binding */ partsOf; },
+e4: function() { return /* binding */ renderMessage; },
+mB: function() { return /* binding */ ofMember; }
+});
 const partsOf = (message) => typeof message === 'string' ? { text: message } : message;
 const ofMember = (member, message) => ({
 	...partsOf(message),
@@ -22767,17 +22529,11 @@ __webpack_require__.d(__webpack_exports__, {
   ei: function() { return /* binding */ hasCompactedTo; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/cluster/status/divergence.ts
 var divergence = __webpack_require__(78663);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/etcd/api/replies.ts
 var replies = __webpack_require__(43941);
-// EXTERNAL MODULE: ./src/etcd/api/transactions.ts
 var transactions = __webpack_require__(64356);
 ;// CONCATENATED MODULE: ./src/etcd/api/key-digest.ts
 
@@ -22812,9 +22568,7 @@ const changeAnswer = (result) => {
 	return { ok: false, reason };
 };
 
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/observe/query.ts
 var query = __webpack_require__(79096);
 ;// CONCATENATED MODULE: ./src/observe/compare-pages.ts
 
@@ -22967,24 +22721,24 @@ const withoutPartialCompaction = async (comparison, changes, revision) => {
 /***/ 61506:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dq: function() { return /* binding */ compareAllKeys; },
-/* harmony export */   GM: function() { return /* binding */ findRanges; },
-/* harmony export */   KQ: function() { return /* binding */ observedComparison; },
-/* harmony export */   TG: function() { return /* binding */ checkData; },
-/* harmony export */   ZO: function() { return /* binding */ dataSourceOn; }
-/* harmony export */ });
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56447);
-/* harmony import */ var _cluster_keys_ranges_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65549);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78663);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
-/* harmony import */ var _host_key_sample_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(72204);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(2343);
-/* harmony import */ var _compare_pages_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93731);
-/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(79096);
+__webpack_require__.d(__webpack_exports__, {
+Dq: function() { return /* binding */ compareAllKeys; },
+GM: function() { return /* binding */ findRanges; },
+KQ: function() { return /* binding */ observedComparison; },
+TG: function() { return /* binding */ checkData; },
+ZO: function() { return /* binding */ dataSourceOn; }
+});
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56447);
+var _cluster_keys_ranges_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65549);
+var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78663);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
+var _host_key_sample_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(72204);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(2343);
+var _compare_pages_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93731);
+var _query_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(79096);
 
 
 
@@ -23081,26 +22835,26 @@ const observedComparison = ({ cluster, silentMembers = [] }) => {
 /***/ 59594:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $f: function() { return /* binding */ memberSites; },
-/* harmony export */   AI: function() { return /* binding */ isLeaseGone; },
-/* harmony export */   K1: function() { return /* binding */ gatewayWriter; },
-/* harmony export */   KZ: function() { return /* binding */ openGateways; },
-/* harmony export */   kh: function() { return /* binding */ gatewayErrorMessage; },
-/* harmony export */   pZ: function() { return /* binding */ gatewayPost; },
-/* harmony export */   wF: function() { return /* binding */ memberAgent; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$f: function() { return /* binding */ memberSites; },
+AI: function() { return /* binding */ isLeaseGone; },
+K1: function() { return /* binding */ gatewayWriter; },
+KZ: function() { return /* binding */ openGateways; },
+kh: function() { return /* binding */ gatewayErrorMessage; },
+pZ: function() { return /* binding */ gatewayPost; },
+wF: function() { return /* binding */ memberAgent; }
+});
 /* unused harmony export gatewayReader */
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5587);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _http_response_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13492);
+var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
+var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5587);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _http_response_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13492);
 
 
 
@@ -23225,15 +22979,15 @@ const openGateways = (desired, sites, tls) => {
 /***/ 38578:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   ZE: function() { return /* binding */ clientPortProbe; },
-/* harmony export */   bu: function() { return /* binding */ connectWithFallback; },
-/* harmony export */   n2: function() { return /* binding */ sourceHosts; },
-/* harmony export */   we: function() { return /* binding */ startClientPortChecks; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
-/* harmony import */ var _host_try_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43367);
+__webpack_require__.d(__webpack_exports__, {
+ZE: function() { return /* binding */ clientPortProbe; },
+bu: function() { return /* binding */ connectWithFallback; },
+n2: function() { return /* binding */ sourceHosts; },
+we: function() { return /* binding */ startClientPortChecks; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+var _host_try_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43367);
 
 
 
@@ -23298,20 +23052,20 @@ const startClientPortChecks = (members, sessions) => {
 /***/ 31613:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C: function() { return /* binding */ measureCommitLatency; },
-/* harmony export */   r: function() { return /* binding */ etcdctlWriter; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(10415);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
-/* harmony import */ var _gateway_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59594);
-/* harmony import */ var _percentiles_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17947);
-/* harmony import */ var _pipeline_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62742);
+__webpack_require__.d(__webpack_exports__, {
+C: function() { return /* binding */ measureCommitLatency; },
+r: function() { return /* binding */ etcdctlWriter; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _health_verdict_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(10415);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+var _gateway_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59594);
+var _percentiles_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17947);
+var _pipeline_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62742);
 
 
 
@@ -23447,26 +23201,26 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 /***/ 14219:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Z: function() { return /* binding */ inspectMemberHost; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Z: function() { return /* binding */ inspectMemberHost; }
+});
 /* unused harmony export parseHostReadings */
-/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(69854);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _health_host_readings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85018);
-/* harmony import */ var _health_reading_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81490);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _host_lock_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62703);
-/* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26256);
-/* harmony import */ var _host_parse_facts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34368);
-/* harmony import */ var _host_restarts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5712);
-/* harmony import */ var _host_rows_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98621);
-/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39609);
-/* harmony import */ var _host_turn_marker_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(66538);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(48992);
+var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(69854);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(98898);
+var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _health_host_readings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85018);
+var _health_reading_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81490);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _host_lock_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62703);
+var _host_network_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26256);
+var _host_parse_facts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34368);
+var _host_restarts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5712);
+var _host_rows_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98621);
+var _host_service_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39609);
+var _host_turn_marker_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(66538);
+var _text_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(48992);
 
 
 
@@ -23653,21 +23407,21 @@ const parseClock = (rows, { sentMs, receivedMs }) => {
 /***/ 53874:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   i3: function() { return /* binding */ readMetricsAsRoot; },
-/* harmony export */   jA: function() { return /* binding */ toMetricsReading; },
-/* harmony export */   qr: function() { return /* binding */ ALL_METRICS; },
-/* harmony export */   vF: function() { return /* binding */ readRoundTrips; },
-/* harmony export */   zb: function() { return /* binding */ readMetricsText; },
-/* harmony export */   zc: function() { return /* binding */ noMetrics; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77584);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49795);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
-/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51149);
-/* harmony import */ var _self_report_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27560);
+__webpack_require__.d(__webpack_exports__, {
+i3: function() { return /* binding */ readMetricsAsRoot; },
+jA: function() { return /* binding */ toMetricsReading; },
+qr: function() { return /* binding */ ALL_METRICS; },
+vF: function() { return /* binding */ readRoundTrips; },
+zb: function() { return /* binding */ readMetricsText; },
+zc: function() { return /* binding */ noMetrics; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77584);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _host_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49795);
+var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+var _metrics_client_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51149);
+var _self_report_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27560);
 
 
 
@@ -23735,9 +23489,9 @@ const readRoundTrips = async (site, from, members) => {
 /***/ 17947:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   i: function() { return /* binding */ percentilesOf; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+i: function() { return /* binding */ percentilesOf; }
+});
 const percentilesOf = (samples) => {
 	const sorted = [...samples].sort((a, b) => a - b);
 	const max = sorted.at(-1);
@@ -23753,10 +23507,10 @@ const percentilesOf = (samples) => {
 /***/ 62742:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   n1: function() { return /* binding */ PipelineRefused; },
-/* harmony export */   ul: function() { return /* binding */ timePipelined; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+n1: function() { return /* binding */ PipelineRefused; },
+ul: function() { return /* binding */ timePipelined; }
+});
 /* unused harmony export toTimings */
 const MIN_TIMED_RESPONSES = 3;
 const countResponses = (arrivals) => arrivals.reduce((sum, { responses }) => sum + responses, 0);
@@ -23833,17 +23587,17 @@ const formatRequest = ({ url, headers = {}, body }) => [
 /***/ 34737:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Y7: function() { return /* binding */ comparableMembers; },
-/* harmony export */   hq: function() { return /* binding */ waitHealthy; },
-/* harmony export */   v_: function() { return /* binding */ probeHealth; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2343);
-/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
-/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53481);
+__webpack_require__.d(__webpack_exports__, {
+Y7: function() { return /* binding */ comparableMembers; },
+hq: function() { return /* binding */ waitHealthy; },
+v_: function() { return /* binding */ probeHealth; }
+});
+var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2343);
+var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
+var _token_client_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53481);
 
 
 
@@ -24033,17 +23787,17 @@ const checksToRuleOutElection = ({ endpoints, problems }) => {
 /***/ 27560:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O1: function() { return /* binding */ noReplyReason; },
-/* harmony export */   TQ: function() { return /* binding */ querySelfReport; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O1: function() { return /* binding */ noReplyReason; },
+TQ: function() { return /* binding */ querySelfReport; }
+});
 /* unused harmony export parseSelfReport */
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75632);
-/* harmony import */ var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77584);
-/* harmony import */ var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78059);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51149);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
+var _etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75632);
+var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77584);
+var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78059);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+var _metrics_client_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51149);
 
 
 
@@ -24109,11 +23863,11 @@ const ALARM_REASON = 'ALARM ';
 /***/ 13492:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   U: function() { return /* binding */ readResponse; }
-/* harmony export */ });
-/* harmony import */ var node_zlib__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38522);
-/* harmony import */ var node_zlib__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_zlib__WEBPACK_IMPORTED_MODULE_0__);
+__webpack_require__.d(__webpack_exports__, {
+U: function() { return /* binding */ readResponse; }
+});
+var node_zlib__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38522);
+var node_zlib__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_zlib__WEBPACK_IMPORTED_MODULE_0__);
 
 const MAX_CHARACTERS = 4 * 1024 * 1024;
 const MAX_LINE_LENGTH = 1000;
@@ -24165,31 +23919,31 @@ const readResponse = (request, { timeoutMs, timeoutMessage, stopAt, keepAlive = 
 /***/ 43405:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CB: function() { return /* binding */ tryConnection; },
-/* harmony export */   Fe: function() { return /* binding */ areAllLinked; },
-/* harmony export */   Hi: function() { return /* binding */ withRaftStreamPeers; },
-/* harmony export */   Pz: function() { return /* binding */ metricsForObservation; },
-/* harmony export */   UC: function() { return /* binding */ isHostOf; },
-/* harmony export */   aV: function() { return /* binding */ withoutDeadPeers; },
-/* harmony export */   gN: function() { return /* binding */ waitForPeerLinks; },
-/* harmony export */   gw: function() { return /* binding */ mayBePartitioned; },
-/* harmony export */   m2: function() { return /* binding */ observeLinks; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(67265);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26256);
-/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39609);
-/* harmony import */ var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87955);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2343);
-/* harmony import */ var _time_poll_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99136);
-/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51149);
+__webpack_require__.d(__webpack_exports__, {
+CB: function() { return /* binding */ tryConnection; },
+Fe: function() { return /* binding */ areAllLinked; },
+Hi: function() { return /* binding */ withRaftStreamPeers; },
+Pz: function() { return /* binding */ metricsForObservation; },
+UC: function() { return /* binding */ isHostOf; },
+aV: function() { return /* binding */ withoutDeadPeers; },
+gN: function() { return /* binding */ waitForPeerLinks; },
+gw: function() { return /* binding */ mayBePartitioned; },
+m2: function() { return /* binding */ observeLinks; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
+var _cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(67265);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _host_network_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26256);
+var _host_service_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39609);
+var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87955);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2343);
+var _time_poll_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99136);
+var _metrics_client_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51149);
 
 
 
@@ -24364,28 +24118,28 @@ const peerReports = (hosts, cluster, peers) => hosts.map(({ member: { name, peer
 /***/ 51149:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B0: function() { return /* binding */ startMetricsRequest; },
-/* harmony export */   KB: function() { return /* binding */ keepAliveClient; },
-/* harmony export */   LJ: function() { return /* binding */ revisionFromMetrics; },
-/* harmony export */   UW: function() { return /* binding */ parseClusterVersion; },
-/* harmony export */   V_: function() { return /* binding */ readMetricsPort; },
-/* harmony export */   bo: function() { return /* binding */ parseActivePeers; },
-/* harmony export */   bv: function() { return /* binding */ metricsGetter; },
-/* harmony export */   i_: function() { return /* binding */ isReady; },
-/* harmony export */   kZ: function() { return /* binding */ preconnect; },
-/* harmony export */   o9: function() { return /* binding */ readMemberMetrics; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+B0: function() { return /* binding */ startMetricsRequest; },
+KB: function() { return /* binding */ keepAliveClient; },
+LJ: function() { return /* binding */ revisionFromMetrics; },
+UW: function() { return /* binding */ parseClusterVersion; },
+V_: function() { return /* binding */ readMetricsPort; },
+bo: function() { return /* binding */ parseActivePeers; },
+bv: function() { return /* binding */ metricsGetter; },
+i_: function() { return /* binding */ isReady; },
+kZ: function() { return /* binding */ preconnect; },
+o9: function() { return /* binding */ readMemberMetrics; }
+});
 /* unused harmony export metricsAgent */
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(75632);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5587);
-/* harmony import */ var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87955);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
-/* harmony import */ var _http_response_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13492);
+var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
+var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(75632);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5587);
+var _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87955);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+var _http_response_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13492);
 
 
 
@@ -24527,23 +24281,23 @@ const revisionFromMetrics = async (site, timeoutMs) => {
 /***/ 79096:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Pg: function() { return /* binding */ HEALTH; },
-/* harmony export */   Pu: function() { return /* binding */ ALARMS; },
-/* harmony export */   XQ: function() { return /* binding */ STATUS; },
-/* harmony export */   _L: function() { return /* binding */ queryEndpoint; },
-/* harmony export */   _P: function() { return /* binding */ runAndParse; },
-/* harmony export */   gC: function() { return /* binding */ LATEST_REVISION; },
-/* harmony export */   hs: function() { return /* binding */ WRITE_TEST; },
-/* harmony export */   kH: function() { return /* binding */ MEMBERS; },
-/* harmony export */   z6: function() { return /* binding */ probeRootAccess; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-/* harmony import */ var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53481);
+__webpack_require__.d(__webpack_exports__, {
+Pg: function() { return /* binding */ HEALTH; },
+Pu: function() { return /* binding */ ALARMS; },
+XQ: function() { return /* binding */ STATUS; },
+_L: function() { return /* binding */ queryEndpoint; },
+_P: function() { return /* binding */ runAndParse; },
+gC: function() { return /* binding */ LATEST_REVISION; },
+hs: function() { return /* binding */ WRITE_TEST; },
+kH: function() { return /* binding */ MEMBERS; },
+z6: function() { return /* binding */ probeRootAccess; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _token_client_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(53481);
 
 
 
@@ -24611,19 +24365,19 @@ const probeRootAccess = async (run, endpoint) => {
 /***/ 87503:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hi: function() { return /* binding */ observeRejectedAddresses; },
-/* harmony export */   WG: function() { return /* binding */ observeMemberRows; },
-/* harmony export */   z8: function() { return /* binding */ observeRaftMembers; },
-/* harmony export */   zg: function() { return /* binding */ fetchAndObserveRaft; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
-/* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
-/* harmony import */ var _etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
-/* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47348);
-/* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68160);
-/* harmony import */ var _host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
-/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
+__webpack_require__.d(__webpack_exports__, {
+Hi: function() { return /* binding */ observeRejectedAddresses; },
+WG: function() { return /* binding */ observeMemberRows; },
+z8: function() { return /* binding */ observeRaftMembers; },
+zg: function() { return /* binding */ fetchAndObserveRaft; }
+});
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
+var _etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
+var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47348);
+var _host_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68160);
+var _host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
+var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
 
 
 
@@ -24678,24 +24432,24 @@ const observeRejectedAddresses = async (hosts) => {
 /***/ 53481:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $t: function() { return /* binding */ connectionError; },
-/* harmony export */   P3: function() { return /* binding */ tokenClient; },
-/* harmony export */   Qc: function() { return /* binding */ RpcError; }
-/* harmony export */ });
-/* harmony import */ var node_http2__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32467);
-/* harmony import */ var node_http2__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http2__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41792);
-/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41692);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43941);
-/* harmony import */ var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(51462);
-/* harmony import */ var _health_state_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(70543);
+__webpack_require__.d(__webpack_exports__, {
+$t: function() { return /* binding */ connectionError; },
+P3: function() { return /* binding */ tokenClient; },
+Qc: function() { return /* binding */ RpcError; }
+});
+var node_http2__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32467);
+var node_http2__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http2__WEBPACK_IMPORTED_MODULE_0__);
+var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
+var node_querystring__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41792);
+var node_querystring__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_2__);
+var node_tls__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41692);
+var node_tls__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_3__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51286);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43941);
+var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(51462);
+var _health_state_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(70543);
 
 
 
@@ -24866,15 +24620,15 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 /***/ 66893:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   U: function() { return /* binding */ callRunnerOn; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _host_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52950);
-/* harmony import */ var _ssh_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(30979);
-/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53481);
+__webpack_require__.d(__webpack_exports__, {
+U: function() { return /* binding */ callRunnerOn; }
+});
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _host_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52950);
+var _ssh_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(30979);
+var _token_client_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53481);
 
 
 
@@ -24984,27 +24738,27 @@ const toleratedResult = ({ toleratedError }, error) => {
 /***/ 88512:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   JF: function() { return /* binding */ observeUnmanagedUsers; },
-/* harmony export */   R5: function() { return /* binding */ withObservedUsers; },
-/* harmony export */   bY: function() { return /* binding */ queryAccounts; },
-/* harmony export */   c4: function() { return /* binding */ READ_USERS; },
-/* harmony export */   cG: function() { return /* binding */ queryAuthEnabled; }
-/* harmony export */ });
-/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-/* harmony import */ var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
-/* harmony import */ var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70333);
-/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34293);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1633);
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(2831);
-/* harmony import */ var _gateway_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(59594);
-/* harmony import */ var _user_calls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66893);
+__webpack_require__.d(__webpack_exports__, {
+JF: function() { return /* binding */ observeUnmanagedUsers; },
+R5: function() { return /* binding */ withObservedUsers; },
+bY: function() { return /* binding */ queryAccounts; },
+c4: function() { return /* binding */ READ_USERS; },
+cG: function() { return /* binding */ queryAuthEnabled; }
+});
+var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
+var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49427);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
+var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70333);
+var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34293);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
+var _failure_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1633);
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(2831);
+var _gateway_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(59594);
+var _user_calls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66893);
 
 
 
@@ -25165,16 +24919,16 @@ const comparePasswords = async (run, users, passwords) => {
 /***/ 43058:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: function() { return /* binding */ removeAbandonedDownloads; },
-/* harmony export */   S: function() { return /* binding */ keepInUse; }
-/* harmony export */ });
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58500);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_2__);
+__webpack_require__.d(__webpack_exports__, {
+I: function() { return /* binding */ removeAbandonedDownloads; },
+S: function() { return /* binding */ keepInUse; }
+});
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58500);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_2__);
 
 
 
@@ -25207,16 +24961,16 @@ const removeAbandonedDownloads = async (directory) => {
 /***/ 3133:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: function() { return /* binding */ signatureScheme; },
-/* harmony export */   Q: function() { return /* binding */ checkAuthority; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-/* harmony import */ var _issuer_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(44821);
+__webpack_require__.d(__webpack_exports__, {
+E: function() { return /* binding */ signatureScheme; },
+Q: function() { return /* binding */ checkAuthority; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+var _issuer_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(44821);
 
 
 
@@ -25274,26 +25028,26 @@ const describeKeyMismatch = (issuer, count) => count === 1
 /***/ 3455:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BJ: function() { return /* binding */ checkCaBundle; },
-/* harmony export */   FN: function() { return /* binding */ expiryWarnings; },
-/* harmony export */   L1: function() { return /* binding */ trustedCaWarnings; },
-/* harmony export */   Mf: function() { return /* binding */ writeBundle; },
-/* harmony export */   RT: function() { return /* binding */ isPrivateKeyLabel; },
-/* harmony export */   S2: function() { return /* binding */ kubernetesCaWarnings; },
-/* harmony export */   hA: function() { return /* binding */ readCaBundle; },
-/* harmony export */   j6: function() { return /* binding */ caKeyProblem; },
-/* harmony export */   sS: function() { return /* binding */ caCertProblem; },
-/* harmony export */   uQ: function() { return /* binding */ readCaKey; },
-/* harmony export */   ug: function() { return /* binding */ problemsOfCa; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
-/* harmony import */ var _verify_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81151);
+__webpack_require__.d(__webpack_exports__, {
+BJ: function() { return /* binding */ checkCaBundle; },
+FN: function() { return /* binding */ expiryWarnings; },
+L1: function() { return /* binding */ trustedCaWarnings; },
+Mf: function() { return /* binding */ writeBundle; },
+RT: function() { return /* binding */ isPrivateKeyLabel; },
+S2: function() { return /* binding */ kubernetesCaWarnings; },
+hA: function() { return /* binding */ readCaBundle; },
+j6: function() { return /* binding */ caKeyProblem; },
+sS: function() { return /* binding */ caCertProblem; },
+uQ: function() { return /* binding */ readCaKey; },
+ug: function() { return /* binding */ problemsOfCa; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
+var _verify_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81151);
 
 
 
@@ -25497,23 +25251,23 @@ const kubernetesCaWarnings = (pem) => (0,_certificate_js__WEBPACK_IMPORTED_MODUL
 /***/ 14839:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EI: function() { return /* binding */ isCertificateLabel; },
-/* harmony export */   I6: function() { return /* binding */ writePem; },
-/* harmony export */   Je: function() { return /* binding */ readPem; },
-/* harmony export */   Nd: function() { return /* binding */ extensionValue; },
-/* harmony export */   Rj: function() { return /* binding */ isSameCa; },
-/* harmony export */   Wb: function() { return /* binding */ latestReissue; },
-/* harmony export */   XY: function() { return /* binding */ keyTypeName; },
-/* harmony export */   Y_: function() { return /* binding */ allowsUsage; },
-/* harmony export */   Yc: function() { return /* binding */ certificatesIn; },
-/* harmony export */   hB: function() { return /* binding */ parseCertificate; },
-/* harmony export */   om: function() { return /* binding */ keyIdentifierOf; },
-/* harmony export */   w$: function() { return /* binding */ readCertificate; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+__webpack_require__.d(__webpack_exports__, {
+EI: function() { return /* binding */ isCertificateLabel; },
+I6: function() { return /* binding */ writePem; },
+Je: function() { return /* binding */ readPem; },
+Nd: function() { return /* binding */ extensionValue; },
+Rj: function() { return /* binding */ isSameCa; },
+Wb: function() { return /* binding */ latestReissue; },
+XY: function() { return /* binding */ keyTypeName; },
+Y_: function() { return /* binding */ allowsUsage; },
+Yc: function() { return /* binding */ certificatesIn; },
+hB: function() { return /* binding */ parseCertificate; },
+om: function() { return /* binding */ keyIdentifierOf; },
+w$: function() { return /* binding */ readCertificate; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
 
 
 const BEGIN = '-----BEGIN ';
@@ -25659,52 +25413,52 @@ const hasKeyCertSign = (keyUsage) => (((0,_der_js__WEBPACK_IMPORTED_MODULE_1__/*
 /***/ 52787:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $E: function() { return /* binding */ contentOf; },
-/* harmony export */   AS: function() { return /* binding */ implicit; },
-/* harmony export */   Af: function() { return /* binding */ encodeSans; },
-/* harmony export */   DS: function() { return /* binding */ splitSansByKind; },
-/* harmony export */   FR: function() { return /* binding */ ipText; },
-/* harmony export */   G4: function() { return /* binding */ decodeSans; },
-/* harmony export */   Hn: function() { return /* binding */ isTrue; },
-/* harmony export */   IY: function() { return /* binding */ decodeDer; },
-/* harmony export */   J2: function() { return /* binding */ SIGNATURE; },
-/* harmony export */   Jc: function() { return /* binding */ TAG_IP; },
-/* harmony export */   K2: function() { return /* binding */ sequence; },
-/* harmony export */   LU: function() { return /* binding */ childrenOf; },
-/* harmony export */   Lz: function() { return /* binding */ bits; },
-/* harmony export */   Pv: function() { return /* binding */ nullValue; },
-/* harmony export */   WG: function() { return /* binding */ EXTENDED_USAGE; },
-/* harmony export */   Ys: function() { return /* binding */ EXTENSION; },
-/* harmony export */   _f: function() { return /* binding */ oidOf; },
-/* harmony export */   aA: function() { return /* binding */ encodeName; },
-/* harmony export */   cm: function() { return /* binding */ ia5; },
-/* harmony export */   cw: function() { return /* binding */ hasContextTag; },
-/* harmony export */   e4: function() { return /* binding */ decodeName; },
-/* harmony export */   hZ: function() { return /* binding */ set; },
-/* harmony export */   i5: function() { return /* binding */ derInteger; },
-/* harmony export */   jj: function() { return /* binding */ checkSubject; },
-/* harmony export */   jq: function() { return /* binding */ oid; },
-/* harmony export */   kB: function() { return /* binding */ time; },
-/* harmony export */   nD: function() { return /* binding */ formatName; },
-/* harmony export */   nI: function() { return /* binding */ ANY_EXTENDED_USAGE; },
-/* harmony export */   pc: function() { return /* binding */ explicit; },
-/* harmony export */   q: function() { return /* binding */ sameName; },
-/* harmony export */   qH: function() { return /* binding */ encodeDer; },
-/* harmony export */   qQ: function() { return /* binding */ ipOctets; },
-/* harmony export */   tu: function() { return /* binding */ octets; },
-/* harmony export */   zK: function() { return /* binding */ TAG_DNS; },
-/* harmony export */   zM: function() { return /* binding */ boolean; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$E: function() { return /* binding */ contentOf; },
+AS: function() { return /* binding */ implicit; },
+Af: function() { return /* binding */ encodeSans; },
+DS: function() { return /* binding */ splitSansByKind; },
+FR: function() { return /* binding */ ipText; },
+G4: function() { return /* binding */ decodeSans; },
+Hn: function() { return /* binding */ isTrue; },
+IY: function() { return /* binding */ decodeDer; },
+J2: function() { return /* binding */ SIGNATURE; },
+Jc: function() { return /* binding */ TAG_IP; },
+K2: function() { return /* binding */ sequence; },
+LU: function() { return /* binding */ childrenOf; },
+Lz: function() { return /* binding */ bits; },
+Pv: function() { return /* binding */ nullValue; },
+WG: function() { return /* binding */ EXTENDED_USAGE; },
+Ys: function() { return /* binding */ EXTENSION; },
+_f: function() { return /* binding */ oidOf; },
+aA: function() { return /* binding */ encodeName; },
+cm: function() { return /* binding */ ia5; },
+cw: function() { return /* binding */ hasContextTag; },
+e4: function() { return /* binding */ decodeName; },
+hZ: function() { return /* binding */ set; },
+i5: function() { return /* binding */ derInteger; },
+jj: function() { return /* binding */ checkSubject; },
+jq: function() { return /* binding */ oid; },
+kB: function() { return /* binding */ time; },
+nD: function() { return /* binding */ formatName; },
+nI: function() { return /* binding */ ANY_EXTENDED_USAGE; },
+pc: function() { return /* binding */ explicit; },
+q: function() { return /* binding */ sameName; },
+qH: function() { return /* binding */ encodeDer; },
+qQ: function() { return /* binding */ ipOctets; },
+tu: function() { return /* binding */ octets; },
+zK: function() { return /* binding */ TAG_DNS; },
+zM: function() { return /* binding */ boolean; }
+});
 /* unused harmony exports utf8, printable, textOf, SUBJECT_ATTRIBUTES */
-/* harmony import */ var ipaddr_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48280);
-/* harmony import */ var ipaddr_js__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(ipaddr_js__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27357);
-/* harmony import */ var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var ipaddr_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48280);
+var ipaddr_js__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(ipaddr_js__WEBPACK_IMPORTED_MODULE_0__);
+var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27357);
+var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1__);
+var node_net__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_2__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
 
 
 
@@ -25866,14 +25620,14 @@ const invalidNameFailure = (name, why) => new _failure_js__WEBPACK_IMPORTED_MODU
 /***/ 41005:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AQ: function() { return /* binding */ daysUntil; },
-/* harmony export */   Vm: function() { return /* binding */ chainExpiry; },
-/* harmony export */   rM: function() { return /* binding */ byExpiry; }
-/* harmony export */ });
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
-/* harmony import */ var _verify_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81151);
+__webpack_require__.d(__webpack_exports__, {
+AQ: function() { return /* binding */ daysUntil; },
+Vm: function() { return /* binding */ chainExpiry; },
+rM: function() { return /* binding */ byExpiry; }
+});
+var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
+var _verify_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81151);
 
 
 
@@ -25897,29 +25651,29 @@ const daysUntil = (date, now) => Math.floor((date.getTime() - now.getTime()) / _
 /***/ 79863:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ed: function() { return /* binding */ issueForRequest; },
-/* harmony export */   R6: function() { return /* binding */ signingRequest; },
-/* harmony export */   c: function() { return /* binding */ isSharedModeCertificate; },
-/* harmony export */   i1: function() { return /* binding */ clientSubject; },
-/* harmony export */   rh: function() { return /* binding */ generateKey; },
-/* harmony export */   sO: function() { return /* binding */ DAY_MS; },
-/* harmony export */   vK: function() { return /* binding */ memberCertificateRequest; },
-/* harmony export */   wU: function() { return /* binding */ issueClientCertificate; },
-/* harmony export */   y: function() { return /* binding */ MEMBER_USAGES; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Ed: function() { return /* binding */ issueForRequest; },
+R6: function() { return /* binding */ signingRequest; },
+c: function() { return /* binding */ isSharedModeCertificate; },
+i1: function() { return /* binding */ clientSubject; },
+rh: function() { return /* binding */ generateKey; },
+sO: function() { return /* binding */ DAY_MS; },
+vK: function() { return /* binding */ memberCertificateRequest; },
+wU: function() { return /* binding */ issueClientCertificate; },
+y: function() { return /* binding */ MEMBER_USAGES; }
+});
 /* unused harmony exports issueCertificate, requestedExtensions, requireValidChain, validityWithin, CLIENT_COMMON_NAME */
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57975);
-/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
-/* harmony import */ var _authority_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3133);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52787);
-/* harmony import */ var _verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var node_util__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57975);
+var node_util__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_1__);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+var _authority_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(3133);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52787);
+var _verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
 
 
 
@@ -26081,15 +25835,15 @@ const signingRequest = ({ subject, sans, usages = MEMBER_USAGES }, { publicKey, 
 /***/ 44821:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $k: function() { return /* binding */ problemsOfIssuer; },
-/* harmony export */   Ai: function() { return /* binding */ createIssuer; },
-/* harmony export */   cO: function() { return /* binding */ warningsOfIssuer; },
-/* harmony export */   oP: function() { return /* binding */ checkIssuer; }
-/* harmony export */ });
-/* harmony import */ var _ca_bundle_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3455);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+__webpack_require__.d(__webpack_exports__, {
+$k: function() { return /* binding */ problemsOfIssuer; },
+Ai: function() { return /* binding */ createIssuer; },
+cO: function() { return /* binding */ warningsOfIssuer; },
+oP: function() { return /* binding */ checkIssuer; }
+});
+var _ca_bundle_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(3455);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
 
 
 
@@ -26151,20 +25905,20 @@ const missingRootWarnings = (issuer, bundle) => {
 /***/ 57054:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $$: function() { return /* binding */ reviewUsages; },
-/* harmony export */   Jz: function() { return /* binding */ reviewValidity; },
-/* harmony export */   _: function() { return /* binding */ reviewCertificate; },
-/* harmony export */   qG: function() { return /* binding */ readSignedCertificate; },
-/* harmony export */   w3: function() { return /* binding */ differencesFromRequest; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
-/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
-/* harmony import */ var _trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _verify_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81151);
+__webpack_require__.d(__webpack_exports__, {
+$$: function() { return /* binding */ reviewUsages; },
+Jz: function() { return /* binding */ reviewValidity; },
+_: function() { return /* binding */ reviewCertificate; },
+qG: function() { return /* binding */ readSignedCertificate; },
+w3: function() { return /* binding */ differencesFromRequest; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+var _issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+var _trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _verify_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81151);
 
 
 
@@ -26264,23 +26018,23 @@ const readSignedCertificate = (printed, { issuer, request, publicKey, now, renew
 /***/ 69818:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A0: function() { return /* binding */ casMissingFrom; },
-/* harmony export */   Eh: function() { return /* binding */ expiresSoon; },
-/* harmony export */   H_: function() { return /* binding */ daysLeft; },
-/* harmony export */   L6: function() { return /* binding */ sameCaBundle; },
-/* harmony export */   NM: function() { return /* binding */ issuerIn; },
-/* harmony export */   Rn: function() { return /* binding */ caNames; },
-/* harmony export */   Z8: function() { return /* binding */ isTrustedBy; },
-/* harmony export */   _g: function() { return /* binding */ bundleContains; },
-/* harmony export */   o$: function() { return /* binding */ otherCasInAll; },
-/* harmony export */   p6: function() { return /* binding */ caNamesMissingFrom; },
-/* harmony export */   qW: function() { return /* binding */ isFromSameAuthority; },
-/* harmony export */   qf: function() { return /* binding */ trustedCasAbove; }
-/* harmony export */ });
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-/* harmony import */ var _expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
+__webpack_require__.d(__webpack_exports__, {
+A0: function() { return /* binding */ casMissingFrom; },
+Eh: function() { return /* binding */ expiresSoon; },
+H_: function() { return /* binding */ daysLeft; },
+L6: function() { return /* binding */ sameCaBundle; },
+NM: function() { return /* binding */ issuerIn; },
+Rn: function() { return /* binding */ caNames; },
+Z8: function() { return /* binding */ isTrustedBy; },
+_g: function() { return /* binding */ bundleContains; },
+o$: function() { return /* binding */ otherCasInAll; },
+p6: function() { return /* binding */ caNamesMissingFrom; },
+qW: function() { return /* binding */ isFromSameAuthority; },
+qf: function() { return /* binding */ trustedCasAbove; }
+});
+var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+var _expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
 
 
 
@@ -26363,11 +26117,8 @@ __webpack_require__.d(__webpack_exports__, {
   vM: function() { return /* binding */ whyGoCannotParse; }
 });
 
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
 var pki_certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/der.ts
 var der = __webpack_require__(52787);
 ;// CONCATENATED MODULE: ./src/pki/name-constraints.ts
 
@@ -26562,16 +26313,16 @@ const unknownCriticalExtensions = (ca) => ca.extensions
 /***/ 6651:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: function() { return /* binding */ withHiddenEditFindings; },
-/* harmony export */   p: function() { return /* binding */ hiddenEditAdvice; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2674);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+X: function() { return /* binding */ withHiddenEditFindings; },
+p: function() { return /* binding */ hiddenEditAdvice; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2674);
+var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
 /*
  * Our drop-in repeats the other tool's ExecStart=, or points to a copy of its config file, and so hides later
  * edits of either. If a user made such an edit to fix a refusal, the plan explains why it had no effect.
@@ -26628,24 +26379,24 @@ const withHiddenEditFindings = (plan, observed) => {
 /***/ 58070:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BE: function() { return /* binding */ layoutFindings; },
-/* harmony export */   hV: function() { return /* binding */ adoptedUnitWarnings; },
-/* harmony export */   m_: function() { return /* binding */ MANUAL_SANDBOX_ADVICE; },
-/* harmony export */   oD: function() { return /* binding */ unsafeDataDirectoryFindings; },
-/* harmony export */   q0: function() { return /* binding */ dropInRemarks; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80889);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
-/* harmony import */ var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6651);
+__webpack_require__.d(__webpack_exports__, {
+BE: function() { return /* binding */ layoutFindings; },
+hV: function() { return /* binding */ adoptedUnitWarnings; },
+m_: function() { return /* binding */ MANUAL_SANDBOX_ADVICE; },
+oD: function() { return /* binding */ unsafeDataDirectoryFindings; },
+q0: function() { return /* binding */ dropInRemarks; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80889);
+var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
+var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6651);
 
 
 
@@ -26760,27 +26511,27 @@ const dropInRemarks = (host, version, baseline) => {
 /***/ 81199:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fz: function() { return /* binding */ unapprovedStepFailure; },
-/* harmony export */   Lg: function() { return /* binding */ blockedFailure; },
-/* harmony export */   OE: function() { return /* binding */ describeStateBeforeStep; },
-/* harmony export */   SM: function() { return /* binding */ refusalOfDivergence; },
-/* harmony export */   Ug: function() { return /* binding */ planAgainAdvice; },
-/* harmony export */   Z5: function() { return /* binding */ blocked; },
-/* harmony export */   ZC: function() { return /* binding */ findingAsMessage; },
-/* harmony export */   bG: function() { return /* binding */ findingsAsProblems; },
-/* harmony export */   jb: function() { return /* binding */ describeFinding; },
-/* harmony export */   mB: function() { return /* binding */ PLAN_NOT_APPROVED; },
-/* harmony export */   mV: function() { return /* binding */ blockedIfAny; },
-/* harmony export */   xG: function() { return /* binding */ aspectTitle; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Fz: function() { return /* binding */ unapprovedStepFailure; },
+Lg: function() { return /* binding */ blockedFailure; },
+OE: function() { return /* binding */ describeStateBeforeStep; },
+SM: function() { return /* binding */ refusalOfDivergence; },
+Ug: function() { return /* binding */ planAgainAdvice; },
+Z5: function() { return /* binding */ blocked; },
+ZC: function() { return /* binding */ findingAsMessage; },
+bG: function() { return /* binding */ findingsAsProblems; },
+jb: function() { return /* binding */ describeFinding; },
+mB: function() { return /* binding */ PLAN_NOT_APPROVED; },
+mV: function() { return /* binding */ blockedIfAny; },
+xG: function() { return /* binding */ aspectTitle; }
+});
 /* unused harmony export describeDifference */
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _finding_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87269);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+var _finding_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87269);
+var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
 
 
 
@@ -26880,14 +26631,14 @@ const refusalOfDivergence = ({ cluster }) => cluster?.divergence &&
 /***/ 61067:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BN: function() { return /* binding */ caSummary; },
-/* harmony export */   Wd: function() { return /* binding */ caNotes; },
-/* harmony export */   e_: function() { return /* binding */ caWarnings; }
-/* harmony export */ });
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
-/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51766);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+BN: function() { return /* binding */ caSummary; },
+Wd: function() { return /* binding */ caNotes; },
+e_: function() { return /* binding */ caWarnings; }
+});
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
+var _changes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51766);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 
 
 
@@ -26944,10 +26695,10 @@ const describeNewCa = ({ certificates: { caPem, caChange } }) => `the new CA (${
 /***/ 51766:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: function() { return /* binding */ describeRestartOfAll; },
-/* harmony export */   _: function() { return /* binding */ UNKNOWN_MEMBER_ID; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+P: function() { return /* binding */ describeRestartOfAll; },
+_: function() { return /* binding */ UNKNOWN_MEMBER_ID; }
+});
 const UNKNOWN_MEMBER_ID = 'unknown';
 const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`;
 
@@ -26957,18 +26708,18 @@ const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart it
 /***/ 16905:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $l: function() { return /* binding */ deniesAccess; },
-/* harmony export */   AI: function() { return /* binding */ certificateNameWarnings; },
-/* harmony export */   NJ: function() { return /* binding */ authenticationFindings; },
-/* harmony export */   yq: function() { return /* binding */ refusalOfLockedOut; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16887);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
+__webpack_require__.d(__webpack_exports__, {
+$l: function() { return /* binding */ deniesAccess; },
+AI: function() { return /* binding */ certificateNameWarnings; },
+NJ: function() { return /* binding */ authenticationFindings; },
+yq: function() { return /* binding */ refusalOfLockedOut; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16887);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
 
 
 
@@ -27017,15 +26768,15 @@ const certificateNameWarnings = ({ etcd }, { hosts }) => (0,_etcd_settings_tls_j
 /***/ 5792:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EM: function() { return /* binding */ preferringIntactData; },
-/* harmony export */   EZ: function() { return /* binding */ deletedDataFindings; },
-/* harmony export */   WT: function() { return /* binding */ deletedDataCheck; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+__webpack_require__.d(__webpack_exports__, {
+EM: function() { return /* binding */ preferringIntactData; },
+EZ: function() { return /* binding */ deletedDataFindings; },
+WT: function() { return /* binding */ deletedDataCheck; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 
 
 
@@ -27073,25 +26824,25 @@ const preferringIntactData = (sources) => {
 /***/ 54864:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ refusedEditFindings; },
-/* harmony export */   t: function() { return /* binding */ pendingEdits; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(97918);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61314);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99543);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6784);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
-/* harmony import */ var _environment_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(42204);
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ refusedEditFindings; },
+t: function() { return /* binding */ pendingEdits; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(90672);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53903);
+var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(97918);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61314);
+var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(99543);
+var _differences_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6784);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
+var _environment_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(42204);
 /*
  * Checks the settings that people have edited since a member started. A restart applies them, and no run can
  * roll them back. An edit that keeps etcd from starting only takes one member down, and stops the run. So an
@@ -27223,32 +26974,32 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 /***/ 42204:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O0: function() { return /* binding */ settingsCheck; },
-/* harmony export */   Xv: function() { return /* binding */ environmentNotesAndWarnings; },
-/* harmony export */   c9: function() { return /* binding */ environmentFindings; },
-/* harmony export */   ej: function() { return /* binding */ flagValueFindings; },
-/* harmony export */   fp: function() { return /* binding */ nextStartOf; },
-/* harmony export */   rp: function() { return /* binding */ tlsPolicyWarnings; },
-/* harmony export */   ys: function() { return /* binding */ forceFlagFindings; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O0: function() { return /* binding */ settingsCheck; },
+Xv: function() { return /* binding */ environmentNotesAndWarnings; },
+c9: function() { return /* binding */ environmentFindings; },
+ej: function() { return /* binding */ flagValueFindings; },
+fp: function() { return /* binding */ nextStartOf; },
+rp: function() { return /* binding */ tlsPolicyWarnings; },
+ys: function() { return /* binding */ forceFlagFindings; }
+});
 /* unused harmony export wantedFlags */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50163);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24984);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(63074);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61314);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(9568);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(14839);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50163);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
+var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24984);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75341);
+var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(63074);
+var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61314);
+var _message_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(9568);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(14839);
+var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
+var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
 
 
 
@@ -27511,18 +27262,18 @@ const variableSource = (variable, next) => next.find(({ name, value }) => name =
 /***/ 7191:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Gb: function() { return /* binding */ describeFrozen; },
-/* harmony export */   Kd: function() { return /* binding */ remedyForFrozen; },
-/* harmony export */   c6: function() { return /* binding */ frozenHosts; },
-/* harmony export */   sV: function() { return /* binding */ frozenHostsToResume; },
-/* harmony export */   yx: function() { return /* binding */ frozenHostsToRestart; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80572);
-/* harmony import */ var _authentication_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16905);
+__webpack_require__.d(__webpack_exports__, {
+Gb: function() { return /* binding */ describeFrozen; },
+Kd: function() { return /* binding */ remedyForFrozen; },
+c6: function() { return /* binding */ frozenHosts; },
+sV: function() { return /* binding */ frozenHostsToResume; },
+yx: function() { return /* binding */ frozenHostsToRestart; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80572);
+var _authentication_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16905);
 
 
 
@@ -27584,10 +27335,10 @@ const manualRevivalAdvice = (desired, observed, host, canRevive) => {
 /***/ 14790:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   s: function() { return /* binding */ oldDataAdvice; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+s: function() { return /* binding */ oldDataAdvice; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 	const directoryOf = (path) => (path.startsWith(`${layout.dataDir}/`) ? dataDir : walDir);
@@ -27603,10 +27354,10 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 /***/ 80889:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   l: function() { return /* binding */ giveToRootAdvice; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+__webpack_require__.d(__webpack_exports__, {
+l: function() { return /* binding */ giveToRootAdvice; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const giveToRootAdvice = (path) => `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `chown root ${path}`} and ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `chmod go-w ${path}`}; etcd need not be restarted`;
 
@@ -27630,13 +27381,9 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: spaceNeeds
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 ;// CONCATENATED MODULE: ./src/plan/checks/copies.ts
 
@@ -27671,9 +27418,7 @@ const needsOfCopies = (host, copies, memberNeeds) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
 var old_data_advice = __webpack_require__(14790);
-// EXTERNAL MODULE: ./src/plan/checks/unmounted.ts
 var unmounted = __webpack_require__(95064);
 ;// CONCATENATED MODULE: ./src/plan/checks/space.ts
 
@@ -27896,11 +27641,11 @@ const storageNotes = (host, paths) => memberStorage(host, paths).flatMap(({ path
 /***/ 95064:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ unmountedDiskFinding; },
-/* harmony export */   k: function() { return /* binding */ unmountedDataDiskFinding; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+__webpack_require__.d(__webpack_exports__, {
+Q: function() { return /* binding */ unmountedDiskFinding; },
+k: function() { return /* binding */ unmountedDataDiskFinding; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const unmountedDiskFinding = (point, more) => ({
 	kind: 'disk-not-mounted',
@@ -27915,17 +27660,17 @@ const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `:
 /***/ 99543:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   c2: function() { return /* binding */ pendingEditFindings; },
-/* harmony export */   d$: function() { return /* binding */ pendingEditsOfAdopted; },
-/* harmony export */   fT: function() { return /* binding */ editedVariables; }
-/* harmony export */ });
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
-/* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(6784);
+__webpack_require__.d(__webpack_exports__, {
+c2: function() { return /* binding */ pendingEditFindings; },
+d$: function() { return /* binding */ pendingEditsOfAdopted; },
+fT: function() { return /* binding */ editedVariables; }
+});
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
+var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
+var _unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(6784);
 
 
 
@@ -28007,28 +27752,28 @@ const pendingEditFindings = (host, overridden) => {
 /***/ 6784:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $9: function() { return /* binding */ unitForExistingMember; },
-/* harmony export */   $n: function() { return /* binding */ unitDifferences; },
-/* harmony export */   Br: function() { return /* binding */ relevantFlags; },
-/* harmony export */   Ut: function() { return /* binding */ flagChanges; },
-/* harmony export */   iv: function() { return /* binding */ changesBetween; },
-/* harmony export */   qQ: function() { return /* binding */ ONLY_AT_BOOTSTRAP; },
-/* harmony export */   qs: function() { return /* binding */ unitForFirstStart; },
-/* harmony export */   uM: function() { return /* binding */ wantedUnit; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49830);
-/* harmony import */ var _etcd_unit_log_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20189);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(93708);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(25427);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98872);
+__webpack_require__.d(__webpack_exports__, {
+$9: function() { return /* binding */ unitForExistingMember; },
+$n: function() { return /* binding */ unitDifferences; },
+Br: function() { return /* binding */ relevantFlags; },
+Ut: function() { return /* binding */ flagChanges; },
+iv: function() { return /* binding */ changesBetween; },
+qQ: function() { return /* binding */ ONLY_AT_BOOTSTRAP; },
+qs: function() { return /* binding */ unitForFirstStart; },
+uM: function() { return /* binding */ wantedUnit; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(52718);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49830);
+var _etcd_unit_log_files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(20189);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39876);
+var _etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(93708);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(25427);
+var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98872);
 
 
 
@@ -28172,9 +27917,9 @@ const joinedAfterBootstrap = ({ peerUrl }, token, cluster) => {
 /***/ 87269:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   e: function() { return /* binding */ remedyKindOf; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+e: function() { return /* binding */ remedyKindOf; }
+});
 const REMEDIES = {
 	// The cluster and its members
 	alarm: 'manual',
@@ -28462,10 +28207,10 @@ const remedyKindOf = ({ kind, advice, }) => advice ? 'run' : (REMEDIES[kind] ?? 
 /***/ 77913:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   t: function() { return /* binding */ withSubject; },
-/* harmony export */   z: function() { return /* binding */ when; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+t: function() { return /* binding */ withSubject; },
+z: function() { return /* binding */ when; }
+});
 const withSubject = (about, findings) => findings.map((finding) => ({ about, ...finding }));
 const when = (condition, entry) => condition ? [entry] : [];
 
@@ -28475,22 +28220,22 @@ const when = (condition, entry) => condition ? [entry] : [];
 /***/ 6048:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FO: function() { return /* binding */ configFilesToCheck; },
-/* harmony export */   cE: function() { return /* binding */ asRunningEtcd; },
-/* harmony export */   ot: function() { return /* binding */ joinUnits; },
-/* harmony export */   px: function() { return /* binding */ describeAdopted; },
-/* harmony export */   v9: function() { return /* binding */ filesToCheckForAdopted; },
-/* harmony export */   xP: function() { return /* binding */ discoveryFromLayout; }
-/* harmony export */ });
-/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69854);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68763);
-/* harmony import */ var _choose_cluster_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(51394);
-/* harmony import */ var _client_tools_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26261);
+__webpack_require__.d(__webpack_exports__, {
+FO: function() { return /* binding */ configFilesToCheck; },
+cE: function() { return /* binding */ asRunningEtcd; },
+ot: function() { return /* binding */ joinUnits; },
+px: function() { return /* binding */ describeAdopted; },
+v9: function() { return /* binding */ filesToCheckForAdopted; },
+xP: function() { return /* binding */ discoveryFromLayout; }
+});
+var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69854);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68763);
+var _choose_cluster_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(51394);
+var _client_tools_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26261);
 
 
 
@@ -28729,30 +28474,30 @@ const discoveryFromLayout = (layout) => {
 /***/ 51394:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A2: function() { return /* binding */ metricsUrlOf; },
-/* harmony export */   Ez: function() { return /* binding */ seemsMisaddressed; },
-/* harmony export */   KP: function() { return /* binding */ possibleAliases; },
-/* harmony export */   Lr: function() { return /* binding */ isLocalUrl; },
-/* harmony export */   Ot: function() { return /* binding */ quotaOf; },
-/* harmony export */   Zw: function() { return /* binding */ chooseClusterAtOtherPorts; },
-/* harmony export */   aU: function() { return /* binding */ withListedNames; },
-/* harmony export */   bN: function() { return /* binding */ withReachablePeerUrl; },
-/* harmony export */   dv: function() { return /* binding */ layoutInUnits; },
-/* harmony export */   ew: function() { return /* binding */ withAdvertisedUrls; },
-/* harmony export */   mV: function() { return /* binding */ chooseCluster; },
-/* harmony export */   ri: function() { return /* binding */ peerPortOf; },
-/* harmony export */   rx: function() { return /* binding */ listMismatches; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97918);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39876);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
+__webpack_require__.d(__webpack_exports__, {
+A2: function() { return /* binding */ metricsUrlOf; },
+Ez: function() { return /* binding */ seemsMisaddressed; },
+KP: function() { return /* binding */ possibleAliases; },
+Lr: function() { return /* binding */ isLocalUrl; },
+Ot: function() { return /* binding */ quotaOf; },
+Zw: function() { return /* binding */ chooseClusterAtOtherPorts; },
+aU: function() { return /* binding */ withListedNames; },
+bN: function() { return /* binding */ withReachablePeerUrl; },
+dv: function() { return /* binding */ layoutInUnits; },
+ew: function() { return /* binding */ withAdvertisedUrls; },
+mV: function() { return /* binding */ chooseCluster; },
+ri: function() { return /* binding */ peerPortOf; },
+rx: function() { return /* binding */ listMismatches; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97918);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39876);
+var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
 
 
 
@@ -28933,22 +28678,22 @@ const listMismatches = (members, listed) => [
 /***/ 26261:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ay: function() { return /* binding */ binaryCandidates; },
-/* harmony export */   Bj: function() { return /* binding */ filesToCheck; },
-/* harmony export */   CY: function() { return /* binding */ filesToCheckForDiscovery; },
-/* harmony export */   tC: function() { return /* binding */ decideDiscovery; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-/* harmony import */ var _choose_cluster_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51394);
+__webpack_require__.d(__webpack_exports__, {
+Ay: function() { return /* binding */ binaryCandidates; },
+Bj: function() { return /* binding */ filesToCheck; },
+CY: function() { return /* binding */ filesToCheckForDiscovery; },
+tC: function() { return /* binding */ decideDiscovery; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+var _choose_cluster_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51394);
 
 
 
@@ -29100,16 +28845,16 @@ const allowsClientAuth = (pem) => {
 /***/ 92982:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Mh: function() { return /* binding */ adviceOnOtherEtcd; },
-/* harmony export */   _4: function() { return /* binding */ presentPorts; },
-/* harmony export */   j4: function() { return /* binding */ renameFirstAdvice; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+Mh: function() { return /* binding */ adviceOnOtherEtcd; },
+_4: function() { return /* binding */ presentPorts; },
+j4: function() { return /* binding */ renameFirstAdvice; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 
 
 
@@ -29186,22 +28931,22 @@ const walInput = ({ walDir }) => {
 /***/ 70640:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $A: function() { return /* binding */ stoppedOtherEtcds; },
-/* harmony export */   T1: function() { return /* binding */ runningOtherEtcds; },
-/* harmony export */   Vv: function() { return /* binding */ adviceOnMovedData; },
-/* harmony export */   _r: function() { return /* binding */ conflictsWithMember; },
-/* harmony export */   an: function() { return /* binding */ adviceOnSameServiceName; },
-/* harmony export */   bk: function() { return /* binding */ otherEtcdsBeforeBootstrap; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$A: function() { return /* binding */ stoppedOtherEtcds; },
+T1: function() { return /* binding */ runningOtherEtcds; },
+Vv: function() { return /* binding */ adviceOnMovedData; },
+_r: function() { return /* binding */ conflictsWithMember; },
+an: function() { return /* binding */ adviceOnSameServiceName; },
+bk: function() { return /* binding */ otherEtcdsBeforeBootstrap; }
+});
 /* unused harmony exports relationOf, relationBeforeBootstrap */
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68763);
-/* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92982);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68763);
+var _advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92982);
 
 
 
@@ -29425,12 +29170,12 @@ const adviceOnSameServiceName = (desired, member, host) => {
 /***/ 95747:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M: function() { return /* binding */ replacedUnits; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
+__webpack_require__.d(__webpack_exports__, {
+M: function() { return /* binding */ replacedUnits; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
 
 
 
@@ -29454,12 +29199,12 @@ const replacedUnits = (layout, member, { otherStoppedEtcds = [] }) => {
 /***/ 93095:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dl: function() { return /* binding */ onlyFinishesEarlierWork; },
-/* harmony export */   Zt: function() { return /* binding */ touchesMembers; },
-/* harmony export */   yM: function() { return /* binding */ planKind; }
-/* harmony export */ });
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
+__webpack_require__.d(__webpack_exports__, {
+Dl: function() { return /* binding */ onlyFinishesEarlierWork; },
+Zt: function() { return /* binding */ touchesMembers; },
+yM: function() { return /* binding */ planKind; }
+});
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 
 const planKind = (plan) => {
 	if (plan.kind === 'blocked')
@@ -29479,26 +29224,26 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 /***/ 48720:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A4: function() { return /* binding */ WITHOUT_VERSION_FIRST_ADVICE; },
-/* harmony export */   AZ: function() { return /* binding */ describeRemaining; },
-/* harmony export */   Dk: function() { return /* binding */ allStages; },
-/* harmony export */   Dw: function() { return /* binding */ ABOUT_CLUSTER; },
-/* harmony export */   F1: function() { return /* binding */ KEEP_URLS_FIRST_ADVICE; },
-/* harmony export */   FZ: function() { return /* binding */ stepsIn; },
-/* harmony export */   U1: function() { return /* binding */ bringsMembersBack; },
-/* harmony export */   kN: function() { return /* binding */ DEPLOY_FIRST_ADVICE; },
-/* harmony export */   qj: function() { return /* binding */ aboutInput; },
-/* harmony export */   rq: function() { return /* binding */ clusterSummary; },
-/* harmony export */   vJ: function() { return /* binding */ shownPlan; },
-/* harmony export */   wn: function() { return /* binding */ subjectName; },
-/* harmony export */   z3: function() { return /* binding */ MIGRATE_LAYOUT_FIRST_ADVICE; },
-/* harmony export */   zp: function() { return /* binding */ aboutMembers; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+A4: function() { return /* binding */ WITHOUT_VERSION_FIRST_ADVICE; },
+AZ: function() { return /* binding */ describeRemaining; },
+Dk: function() { return /* binding */ allStages; },
+Dw: function() { return /* binding */ ABOUT_CLUSTER; },
+F1: function() { return /* binding */ KEEP_URLS_FIRST_ADVICE; },
+FZ: function() { return /* binding */ stepsIn; },
+U1: function() { return /* binding */ bringsMembersBack; },
+kN: function() { return /* binding */ DEPLOY_FIRST_ADVICE; },
+qj: function() { return /* binding */ aboutInput; },
+rq: function() { return /* binding */ clusterSummary; },
+vJ: function() { return /* binding */ shownPlan; },
+wn: function() { return /* binding */ subjectName; },
+z3: function() { return /* binding */ MIGRATE_LAYOUT_FIRST_ADVICE; },
+zp: function() { return /* binding */ aboutMembers; }
+});
 /* unused harmony export PLAN_KINDS */
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96556);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96556);
+var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
 
 
 
@@ -29559,27 +29304,27 @@ const shownPlan = (plan) => {
 /***/ 59854:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $3: function() { return /* binding */ revivedSettingWarnings; },
-/* harmony export */   LT: function() { return /* binding */ downgradeEnableFindings; },
-/* harmony export */   V7: function() { return /* binding */ enabledDowngradeFindings; },
-/* harmony export */   eQ: function() { return /* binding */ withLeftoverDowngradeCancelled; },
-/* harmony export */   fJ: function() { return /* binding */ downgradeTarget; },
-/* harmony export */   kN: function() { return /* binding */ untranslatedFlagFindings; },
-/* harmony export */   ps: function() { return /* binding */ isMinorDowngrade; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24984);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(9568);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+$3: function() { return /* binding */ revivedSettingWarnings; },
+LT: function() { return /* binding */ downgradeEnableFindings; },
+V7: function() { return /* binding */ enabledDowngradeFindings; },
+eQ: function() { return /* binding */ withLeftoverDowngradeCancelled; },
+fJ: function() { return /* binding */ downgradeTarget; },
+kN: function() { return /* binding */ untranslatedFlagFindings; },
+ps: function() { return /* binding */ isMinorDowngrade; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24984);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+var _message_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(9568);
+var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
 /*
  * The checks for a downgrade by one minor version. A run writes a marker file on each host before it enables
  * etcd's downgrade, which it does to downgrade or to have raft snapshots saved. A downgrade without a marker
@@ -29662,24 +29407,24 @@ const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ memb
 /***/ 66128:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bt: function() { return /* binding */ holdsMembersBack; },
-/* harmony export */   Ft: function() { return /* binding */ describeCompletedUpgrade; },
-/* harmony export */   Hq: function() { return /* binding */ describeCompletionEffect; },
-/* harmony export */   U7: function() { return /* binding */ oldestAcceptedMinor; },
-/* harmony export */   Xf: function() { return /* binding */ stopAfterExceededFinding; },
-/* harmony export */   df: function() { return /* binding */ completedUpgrades; },
-/* harmony export */   np: function() { return /* binding */ upgradeCompletedBy; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74593);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+Bt: function() { return /* binding */ holdsMembersBack; },
+Ft: function() { return /* binding */ describeCompletedUpgrade; },
+Hq: function() { return /* binding */ describeCompletionEffect; },
+U7: function() { return /* binding */ oldestAcceptedMinor; },
+Xf: function() { return /* binding */ stopAfterExceededFinding; },
+df: function() { return /* binding */ completedUpgrades; },
+np: function() { return /* binding */ upgradeCompletedBy; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
+var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77559);
+var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74593);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
 /*
  * etcd raises the cluster version as soon as every listed member answers with the newer minor version
  * (server/etcdserver/version/monitor.go), and then rejects the older one. So restarting, replacing or
@@ -29820,27 +29565,27 @@ const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 /***/ 55310:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LS: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.LS; },
-/* harmony export */   Oh: function() { return /* binding */ raftSnapshotsNeeded; },
-/* harmony export */   SS: function() { return /* binding */ snapshotObstacle; },
-/* harmony export */   UV: function() { return /* binding */ oldWalPrecaution; },
-/* harmony export */   Y0: function() { return /* binding */ snapshotsMustWait; },
-/* harmony export */   bv: function() { return /* binding */ hasTemporarySnapshotCount; },
-/* harmony export */   hW: function() { return /* binding */ limitChangesUntilRaftSnapshots; },
-/* harmony export */   to: function() { return /* binding */ describeSnapshotObstacle; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16905);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98872);
-/* harmony import */ var _downgrade_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(59854);
+__webpack_require__.d(__webpack_exports__, {
+LS: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.LS; },
+Oh: function() { return /* binding */ raftSnapshotsNeeded; },
+SS: function() { return /* binding */ snapshotObstacle; },
+UV: function() { return /* binding */ oldWalPrecaution; },
+Y0: function() { return /* binding */ snapshotsMustWait; },
+bv: function() { return /* binding */ hasTemporarySnapshotCount; },
+hW: function() { return /* binding */ limitChangesUntilRaftSnapshots; },
+to: function() { return /* binding */ describeSnapshotObstacle; }
+});
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75127);
+var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77559);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
+var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16905);
+var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98872);
+var _downgrade_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(59854);
 
 
 
@@ -29967,34 +29712,34 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 /***/ 77449:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $A: function() { return /* binding */ laterReleases; },
-/* harmony export */   Gd: function() { return /* binding */ staleVersionAdvice; },
-/* harmony export */   Iy: function() { return /* binding */ versionChangeOf; },
-/* harmony export */   LL: function() { return /* binding */ snapshotCountNotes; },
-/* harmony export */   QC: function() { return /* binding */ changesVersion; },
-/* harmony export */   RJ: function() { return /* binding */ describeIntermediateStep; },
-/* harmony export */   Vj: function() { return /* binding */ releaseFinding; },
-/* harmony export */   W: function() { return /* binding */ laterReleaseFindings; },
-/* harmony export */   XY: function() { return /* binding */ unknownAuthenticationFindings; },
-/* harmony export */   Z6: function() { return /* binding */ snapshotToolFindings; },
-/* harmony export */   Z8: function() { return /* binding */ incompleteMemberListFindings; },
-/* harmony export */   me: function() { return /* binding */ checkRelease; },
-/* harmony export */   qK: function() { return /* binding */ incompleteMemberLists; },
-/* harmony export */   w3: function() { return /* binding */ lowestReportedVersion; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49830);
-/* harmony import */ var _certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61067);
-/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(51766);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55310);
+__webpack_require__.d(__webpack_exports__, {
+$A: function() { return /* binding */ laterReleases; },
+Gd: function() { return /* binding */ staleVersionAdvice; },
+Iy: function() { return /* binding */ versionChangeOf; },
+LL: function() { return /* binding */ snapshotCountNotes; },
+QC: function() { return /* binding */ changesVersion; },
+RJ: function() { return /* binding */ describeIntermediateStep; },
+Vj: function() { return /* binding */ releaseFinding; },
+W: function() { return /* binding */ laterReleaseFindings; },
+XY: function() { return /* binding */ unknownAuthenticationFindings; },
+Z6: function() { return /* binding */ snapshotToolFindings; },
+Z8: function() { return /* binding */ incompleteMemberListFindings; },
+me: function() { return /* binding */ checkRelease; },
+qK: function() { return /* binding */ incompleteMemberLists; },
+w3: function() { return /* binding */ lowestReportedVersion; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
+var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
+var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49830);
+var _certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61067);
+var _changes_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(51766);
+var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55310);
 
 
 
@@ -30152,26 +29897,26 @@ const snapshotToolFindings = ({ release, layout }, { host, version }, next = `se
 /***/ 134:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FZ: function() { return /* binding */ parseSnapshotName; },
-/* harmony export */   G2: function() { return /* binding */ newestCompleteSnapshot; },
-/* harmony export */   Ip: function() { return /* binding */ chooseSnapshot; },
-/* harmony export */   M: function() { return /* binding */ refuseSnapshotOfSuccessor; },
-/* harmony export */   T5: function() { return /* binding */ chooseDownloadedSnapshot; },
-/* harmony export */   j8: function() { return /* binding */ refuseSnapshotOfNeighbour; },
-/* harmony export */   kI: function() { return /* binding */ newestSnapshotsOfLaterClusters; },
-/* harmony export */   qK: function() { return /* binding */ backupsNewestFirst; },
-/* harmony export */   sM: function() { return /* binding */ storedSnapshot; },
-/* harmony export */   tB: function() { return /* binding */ requireRecentSnapshot; }
-/* harmony export */ });
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38177);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+FZ: function() { return /* binding */ parseSnapshotName; },
+G2: function() { return /* binding */ newestCompleteSnapshot; },
+Ip: function() { return /* binding */ chooseSnapshot; },
+M: function() { return /* binding */ refuseSnapshotOfSuccessor; },
+T5: function() { return /* binding */ chooseDownloadedSnapshot; },
+j8: function() { return /* binding */ refuseSnapshotOfNeighbour; },
+kI: function() { return /* binding */ newestSnapshotsOfLaterClusters; },
+qK: function() { return /* binding */ backupsNewestFirst; },
+sM: function() { return /* binding */ storedSnapshot; },
+tB: function() { return /* binding */ requireRecentSnapshot; }
+});
+var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25974);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38177);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
 
 
 
@@ -30299,13 +30044,13 @@ const newestCompleteSnapshot = (files, clusterId, now) => backupsNewestFirst(fil
 /***/ 74445:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AD: function() { return /* binding */ replacesCa; },
-/* harmony export */   FF: function() { return /* binding */ toReportedStage; },
-/* harmony export */   Jp: function() { return /* binding */ membersIn; },
-/* harmony export */   XL: function() { return /* binding */ membersInNewLayout; },
-/* harmony export */   tX: function() { return /* binding */ stagesBeforeReplan; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+AD: function() { return /* binding */ replacesCa; },
+FF: function() { return /* binding */ toReportedStage; },
+Jp: function() { return /* binding */ membersIn; },
+XL: function() { return /* binding */ membersInNewLayout; },
+tX: function() { return /* binding */ stagesBeforeReplan; }
+});
 const toReportedStage = (stage) => stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage;
 const membersIn = (stages, ...kinds) => stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []));
 const membersInNewLayout = (stages) => stages.flatMap((stage) => stage.kind === 'roll'
@@ -30320,19 +30065,19 @@ const replacesCa = (stages) => stages.some((stage) => stage.kind === 'roll' && s
 /***/ 54533:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A7: function() { return /* binding */ removeMarkers; },
-/* harmony export */   Do: function() { return /* binding */ needsRelease; },
-/* harmony export */   MQ: function() { return /* binding */ preparationItems; },
-/* harmony export */   Sd: function() { return /* binding */ startAll; },
-/* harmony export */   UX: function() { return /* binding */ requireWal; },
-/* harmony export */   hd: function() { return /* binding */ fetch; },
-/* harmony export */   iA: function() { return /* binding */ prepare; },
-/* harmony export */   mK: function() { return /* binding */ PREPARATION_LABELS; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
-/* harmony import */ var _other_etcds_retired_units_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95747);
+__webpack_require__.d(__webpack_exports__, {
+A7: function() { return /* binding */ removeMarkers; },
+Do: function() { return /* binding */ needsRelease; },
+MQ: function() { return /* binding */ preparationItems; },
+Sd: function() { return /* binding */ startAll; },
+UX: function() { return /* binding */ requireWal; },
+hd: function() { return /* binding */ fetch; },
+iA: function() { return /* binding */ prepare; },
+mK: function() { return /* binding */ PREPARATION_LABELS; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+var _other_etcds_retired_units_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95747);
 
 
 
@@ -30465,25 +30210,25 @@ const removeMarkers = {
 /***/ 58699:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $H: function() { return /* binding */ certificates; },
-/* harmony export */   Bj: function() { return /* binding */ snapshotMember; },
-/* harmony export */   MX: function() { return /* binding */ verify; },
-/* harmony export */   P9: function() { return /* binding */ snapshot; },
-/* harmony export */   R3: function() { return /* binding */ prune; },
-/* harmony export */   TR: function() { return /* binding */ rollingRestart; },
-/* harmony export */   Yl: function() { return /* binding */ tools; },
-/* harmony export */   ZU: function() { return /* binding */ lateCertificates; },
-/* harmony export */   cu: function() { return /* binding */ snapshotBeforeRestarts; },
-/* harmony export */   d4: function() { return /* binding */ correct; },
-/* harmony export */   mr: function() { return /* binding */ staging; },
-/* harmony export */   ni: function() { return /* binding */ start; },
-/* harmony export */   pu: function() { return /* binding */ resolveUnconfirmed; }
-/* harmony export */ });
-/* harmony import */ var _cluster_keys_ranges_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65549);
-/* harmony import */ var _planned_work_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32459);
-/* harmony import */ var _retention_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51789);
-/* harmony import */ var _snapshot_host_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5878);
+__webpack_require__.d(__webpack_exports__, {
+$H: function() { return /* binding */ certificates; },
+Bj: function() { return /* binding */ snapshotMember; },
+MX: function() { return /* binding */ verify; },
+P9: function() { return /* binding */ snapshot; },
+R3: function() { return /* binding */ prune; },
+TR: function() { return /* binding */ rollingRestart; },
+Yl: function() { return /* binding */ tools; },
+ZU: function() { return /* binding */ lateCertificates; },
+cu: function() { return /* binding */ snapshotBeforeRestarts; },
+d4: function() { return /* binding */ correct; },
+mr: function() { return /* binding */ staging; },
+ni: function() { return /* binding */ start; },
+pu: function() { return /* binding */ resolveUnconfirmed; }
+});
+var _cluster_keys_ranges_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65549);
+var _planned_work_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32459);
+var _retention_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51789);
+var _snapshot_host_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5878);
 
 
 
@@ -30673,14 +30418,14 @@ const verify = {
 /***/ 53728:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Jt: function() { return /* binding */ disarm; },
-/* harmony export */   d9: function() { return /* binding */ describeThreshold; },
-/* harmony export */   oE: function() { return /* binding */ compact; },
-/* harmony export */   w: function() { return /* binding */ defragment; }
-/* harmony export */ });
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _state_database_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20460);
+__webpack_require__.d(__webpack_exports__, {
+Jt: function() { return /* binding */ disarm; },
+d9: function() { return /* binding */ describeThreshold; },
+oE: function() { return /* binding */ compact; },
+w: function() { return /* binding */ defragment; }
+});
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+var _state_database_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20460);
 
 
 const describeThreshold = ({ unusedShare, unusedBytes }) => `${Math.round(unusedShare * 100)} % and ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .inMebibytes */ .Ko)(unusedBytes)}`;
@@ -30746,20 +30491,20 @@ const disarm = {
 /***/ 96265:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   c: function() { return /* binding */ finishTurns; },
-/* harmony export */   v: function() { return /* binding */ summariseEarlierTurns; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61077);
-/* harmony import */ var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7191);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
-/* harmony import */ var _state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57341);
-/* harmony import */ var _change_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58699);
-/* harmony import */ var _defrag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53728);
-/* harmony import */ var _members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62368);
-/* harmony import */ var _restart_turns_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95969);
-/* harmony import */ var _restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26208);
+__webpack_require__.d(__webpack_exports__, {
+c: function() { return /* binding */ finishTurns; },
+v: function() { return /* binding */ summariseEarlierTurns; }
+});
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61077);
+var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7191);
+var _stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
+var _state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57341);
+var _change_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58699);
+var _defrag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53728);
+var _members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62368);
+var _restart_turns_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95969);
+var _restart_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(26208);
 
 
 
@@ -30821,22 +30566,22 @@ const summariseEarlierTurns = (stages) => `finish the turn of ${(0,_stage_js__WE
 /***/ 62368:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IP: function() { return /* binding */ removeDownMembers; },
-/* harmony export */   S5: function() { return /* binding */ retire; },
-/* harmony export */   _Y: function() { return /* binding */ readdress; },
-/* harmony export */   fj: function() { return /* binding */ join; },
-/* harmony export */   qd: function() { return /* binding */ retireAllButSurvivor; },
-/* harmony export */   s$: function() { return /* binding */ force; },
-/* harmony export */   sU: function() { return /* binding */ relocate; },
-/* harmony export */   uV: function() { return /* binding */ removeServingMembers; },
-/* harmony export */   wE: function() { return /* binding */ makeReady; },
-/* harmony export */   z8: function() { return /* binding */ completeStoredMemberList; }
-/* harmony export */ });
-/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51766);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77449);
-/* harmony import */ var _bootstrap_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(54533);
+__webpack_require__.d(__webpack_exports__, {
+IP: function() { return /* binding */ removeDownMembers; },
+S5: function() { return /* binding */ retire; },
+_Y: function() { return /* binding */ readdress; },
+fj: function() { return /* binding */ join; },
+qd: function() { return /* binding */ retireAllButSurvivor; },
+s$: function() { return /* binding */ force; },
+sU: function() { return /* binding */ relocate; },
+uV: function() { return /* binding */ removeServingMembers; },
+wE: function() { return /* binding */ makeReady; },
+z8: function() { return /* binding */ completeStoredMemberList; }
+});
+var _changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51766);
+var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77449);
+var _bootstrap_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(54533);
 
 
 
@@ -30972,10 +30717,10 @@ const relocate = {
 /***/ 32459:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: function() { return /* binding */ NO_WORK; },
-/* harmony export */   h: function() { return /* binding */ changesWithRestart; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+I: function() { return /* binding */ NO_WORK; },
+h: function() { return /* binding */ changesWithRestart; }
+});
 const NO_WORK = {
 	laterReleases: [],
 	firstStartHosts: [],
@@ -31002,13 +30747,9 @@ __webpack_require__.d(__webpack_exports__, {
   r$: function() { return /* binding */ stageKindsOf; }
 });
 
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/stages/bootstrap.ts
 var bootstrap = __webpack_require__(54533);
-// EXTERNAL MODULE: ./src/plan/stages/change.ts
 var change = __webpack_require__(58699);
-// EXTERNAL MODULE: ./src/plan/stages/defrag.ts
 var defrag = __webpack_require__(53728);
 ;// CONCATENATED MODULE: ./src/plan/stages/dependents.ts
 const startDependents = {
@@ -31054,11 +30795,8 @@ const dispose = {
 	plan: ({ destructions = [] }) => destructions,
 };
 
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
 ;// CONCATENATED MODULE: ./src/plan/stages/downgrade.ts
 
@@ -31109,9 +30847,7 @@ const endDowngrade = {
 	},
 };
 
-// EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
 var finish_turns = __webpack_require__(96265);
-// EXTERNAL MODULE: ./src/cluster/keys/keys.ts
 var keys = __webpack_require__(56447);
 ;// CONCATENATED MODULE: ./src/plan/stages/keys.ts
 
@@ -31126,7 +30862,6 @@ const writeKeys = {
 	plan: ({ keysToWrite = [] }) => keysToWrite,
 };
 
-// EXTERNAL MODULE: ./src/plan/stages/members.ts
 var members = __webpack_require__(62368);
 ;// CONCATENATED MODULE: ./src/plan/stages/new-layout.ts
 
@@ -31156,13 +30891,9 @@ const removeOldData = {
 	plan: ({ removals = [] }) => removals,
 };
 
-// EXTERNAL MODULE: ./src/plan/stages/restart.ts
 var restart = __webpack_require__(26208);
-// EXTERNAL MODULE: ./src/plan/stages/restore.ts
 var restore = __webpack_require__(27909);
-// EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
 var raft_snapshots = __webpack_require__(55310);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
 ;// CONCATENATED MODULE: ./src/plan/stages/save-snapshots.ts
 
@@ -31220,9 +30951,7 @@ const BEFORE_V3_7 = 'a precaution, because this 3.7 release cannot read what 3.5
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list';
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change';
 
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
 ;// CONCATENATED MODULE: ./src/plan/stages/tls-files.ts
 
@@ -31428,21 +31157,21 @@ const membersWithEffect = (effect, { kind, items }) => {
 /***/ 95969:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ab: function() { return /* binding */ restartTurns; },
-/* harmony export */   FV: function() { return /* binding */ recentRestartMarker; },
-/* harmony export */   J4: function() { return /* binding */ pendingRelease; },
-/* harmony export */   Js: function() { return /* binding */ bootFactsOf; },
-/* harmony export */   QF: function() { return /* binding */ unknownRebootNeedWarning; },
-/* harmony export */   X3: function() { return /* binding */ frozenMembersIn; },
-/* harmony export */   XP: function() { return /* binding */ describeEdits; },
-/* harmony export */   pK: function() { return /* binding */ hasOpenRestartTurn; }
-/* harmony export */ });
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9568);
-/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54864);
-/* harmony import */ var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7191);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+Ab: function() { return /* binding */ restartTurns; },
+FV: function() { return /* binding */ recentRestartMarker; },
+J4: function() { return /* binding */ pendingRelease; },
+Js: function() { return /* binding */ bootFactsOf; },
+QF: function() { return /* binding */ unknownRebootNeedWarning; },
+X3: function() { return /* binding */ frozenMembersIn; },
+XP: function() { return /* binding */ describeEdits; },
+pK: function() { return /* binding */ hasOpenRestartTurn; }
+});
+var _message_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9568);
+var _checks_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54864);
+var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7191);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(7234);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80572);
 
 
 
@@ -31532,14 +31261,14 @@ const frozenMembersIn = (turns) => turns.filter(({ turn }) => turn === 'first').
 /***/ 26208:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Eh: function() { return /* binding */ reboot; },
-/* harmony export */   JI: function() { return /* binding */ thaw; },
-/* harmony export */   S8: function() { return /* binding */ restart; },
-/* harmony export */   _k: function() { return /* binding */ forgetTurns; }
-/* harmony export */ });
-/* harmony import */ var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(7191);
-/* harmony import */ var _restart_turns_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95969);
+__webpack_require__.d(__webpack_exports__, {
+Eh: function() { return /* binding */ reboot; },
+JI: function() { return /* binding */ thaw; },
+S8: function() { return /* binding */ restart; },
+_k: function() { return /* binding */ forgetTurns; }
+});
+var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(7191);
+var _restart_turns_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95969);
 
 
 const thaw = {
@@ -31587,20 +31316,20 @@ const forgetTurns = {
 /***/ 27909:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F0: function() { return /* binding */ keepOldData; },
-/* harmony export */   MX: function() { return /* binding */ verify; },
-/* harmony export */   O9: function() { return /* binding */ finish; },
-/* harmony export */   ZT: function() { return /* binding */ cancel; },
-/* harmony export */   ai: function() { return /* binding */ install; },
-/* harmony export */   cd: function() { return /* binding */ commit; },
-/* harmony export */   ds: function() { return /* binding */ stop; },
-/* harmony export */   ho: function() { return /* binding */ open; },
-/* harmony export */   iA: function() { return /* binding */ prepare; },
-/* harmony export */   jq: function() { return /* binding */ build; },
-/* harmony export */   kd: function() { return /* binding */ REVERSIBLE_STAGES; }
-/* harmony export */ });
-/* harmony import */ var _bootstrap_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54533);
+__webpack_require__.d(__webpack_exports__, {
+F0: function() { return /* binding */ keepOldData; },
+MX: function() { return /* binding */ verify; },
+O9: function() { return /* binding */ finish; },
+ZT: function() { return /* binding */ cancel; },
+ai: function() { return /* binding */ install; },
+cd: function() { return /* binding */ commit; },
+ds: function() { return /* binding */ stop; },
+ho: function() { return /* binding */ open; },
+iA: function() { return /* binding */ prepare; },
+jq: function() { return /* binding */ build; },
+kd: function() { return /* binding */ REVERSIBLE_STAGES; }
+});
+var _bootstrap_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54533);
 
 const REVERSIBLE_STAGES = [
 	'fetch',
@@ -31708,11 +31437,11 @@ const cancel = {
 /***/ 51789:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: function() { return /* binding */ planRetention; },
-/* harmony export */   x: function() { return /* binding */ otherClustersNotes; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+S: function() { return /* binding */ planRetention; },
+x: function() { return /* binding */ otherClustersNotes; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
 const planRetention = ({ operation, snapshot }, { snapshots, cluster }, member) => {
 	if (snapshots === undefined || cluster === undefined)
@@ -31785,17 +31514,17 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 /***/ 5878:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cd: function() { return /* binding */ memberForSnapshot; },
-/* harmony export */   cn: function() { return /* binding */ inBackupOrder; },
-/* harmony export */   mN: function() { return /* binding */ followersFirst; },
-/* harmony export */   uW: function() { return /* binding */ snapshotStorageFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5792);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33800);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+Cd: function() { return /* binding */ memberForSnapshot; },
+cn: function() { return /* binding */ inBackupOrder; },
+mN: function() { return /* binding */ followersFirst; },
+uW: function() { return /* binding */ snapshotStorageFindings; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
+var _checks_database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5792);
+var _checks_space_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33800);
+var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 
 
 
@@ -31832,24 +31561,24 @@ const snapshotStorageFindings = (desired, observed, { member, host }) => {
 /***/ 38451:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E8: function() { return /* binding */ tlsRequestFor; },
-/* harmony export */   R_: function() { return /* binding */ firstCertificateRequest; },
-/* harmony export */   VP: function() { return /* binding */ nextStartFlags; },
-/* harmony export */   dw: function() { return /* binding */ addedTlsFiles; },
-/* harmony export */   g0: function() { return /* binding */ needsTlsFiles; },
-/* harmony export */   lK: function() { return /* binding */ withAddedTlsFiles; },
-/* harmony export */   u3: function() { return /* binding */ withoutDropInTls; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+__webpack_require__.d(__webpack_exports__, {
+E8: function() { return /* binding */ tlsRequestFor; },
+R_: function() { return /* binding */ firstCertificateRequest; },
+VP: function() { return /* binding */ nextStartFlags; },
+dw: function() { return /* binding */ addedTlsFiles; },
+g0: function() { return /* binding */ needsTlsFiles; },
+lK: function() { return /* binding */ withAddedTlsFiles; },
+u3: function() { return /* binding */ withoutDropInTls; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
 
 
 
@@ -31948,27 +31677,27 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /***/ 56266:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   KS: function() { return /* binding */ isActiveBeforeServing; },
-/* harmony export */   P: function() { return /* binding */ canAllMigrateLayout; },
-/* harmony export */   PZ: function() { return /* binding */ runsWithoutCa; },
-/* harmony export */   YP: function() { return /* binding */ isAdopted; },
-/* harmony export */   ZA: function() { return /* binding */ whyNotForceable; },
-/* harmony export */   _o: function() { return /* binding */ canMigrateLayout; },
-/* harmony export */   eN: function() { return /* binding */ migrationAdviceSuffix; },
-/* harmony export */   er: function() { return /* binding */ versionAtJoin; },
-/* harmony export */   nU: function() { return /* binding */ adoptedHostOf; },
-/* harmony export */   qe: function() { return /* binding */ nextStartOfAdopted; },
-/* harmony export */   uk: function() { return /* binding */ startConfigOf; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-/* harmony import */ var _hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+KS: function() { return /* binding */ isActiveBeforeServing; },
+P: function() { return /* binding */ canAllMigrateLayout; },
+PZ: function() { return /* binding */ runsWithoutCa; },
+YP: function() { return /* binding */ isAdopted; },
+ZA: function() { return /* binding */ whyNotForceable; },
+_o: function() { return /* binding */ canMigrateLayout; },
+eN: function() { return /* binding */ migrationAdviceSuffix; },
+er: function() { return /* binding */ versionAtJoin; },
+nU: function() { return /* binding */ adoptedHostOf; },
+qe: function() { return /* binding */ nextStartOfAdopted; },
+uk: function() { return /* binding */ startConfigOf; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+var _hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
 
 
 
@@ -32029,17 +31758,17 @@ const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.ve
 /***/ 68763:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Nm: function() { return /* binding */ variableValuesByName; },
-/* harmony export */   Pv: function() { return /* binding */ currentMemberOn; },
-/* harmony export */   dM: function() { return /* binding */ managerOf; },
-/* harmony export */   fm: function() { return /* binding */ ourMemberHoldsData; }
-/* harmony export */ });
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
-/* harmony import */ var _installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
+__webpack_require__.d(__webpack_exports__, {
+Nm: function() { return /* binding */ variableValuesByName; },
+Pv: function() { return /* binding */ currentMemberOn; },
+dM: function() { return /* binding */ managerOf; },
+fm: function() { return /* binding */ ourMemberHoldsData; }
+});
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+var _installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
 
 
 
@@ -32093,16 +31822,16 @@ const variableValuesByName = (variables = []) => Object.fromEntries(variables.ma
 /***/ 20460:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PG: function() { return /* binding */ hasNoSpaceAlarm; },
-/* harmony export */   R9: function() { return /* binding */ estimateDefragGain; },
-/* harmony export */   YW: function() { return /* binding */ largestDatabase; },
-/* harmony export */   d: function() { return /* binding */ newestReportedRevision; },
-/* harmony export */   f6: function() { return /* binding */ extraTimeToStart; },
-/* harmony export */   zy: function() { return /* binding */ recoversFromNoSpace; }
-/* harmony export */ });
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
+__webpack_require__.d(__webpack_exports__, {
+PG: function() { return /* binding */ hasNoSpaceAlarm; },
+R9: function() { return /* binding */ estimateDefragGain; },
+YW: function() { return /* binding */ largestDatabase; },
+d: function() { return /* binding */ newestReportedRevision; },
+f6: function() { return /* binding */ extraTimeToStart; },
+zy: function() { return /* binding */ recoversFromNoSpace; }
+});
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
 
 
 const hasNoSpaceAlarm = ({ cluster }) => cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true;
@@ -32133,10 +31862,10 @@ const estimateDefragGain = ({ unusedShare, unusedBytes }, { member, isLeader, db
 /***/ 7234:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ isMemberDown; },
-/* harmony export */   w: function() { return /* binding */ hostOf; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+R: function() { return /* binding */ isMemberDown; },
+w: function() { return /* binding */ hostOf; }
+});
 const hostOf = ({ hosts }, { name }) => {
 	const host = hosts.find(({ member }) => member === name);
 	if (host === undefined)
@@ -32153,16 +31882,16 @@ const isMemberDown = (observed, { name }) => hostOf(observed, { name }).service.
 /***/ 34321:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ob: function() { return /* binding */ layoutOn; },
-/* harmony export */   U$: function() { return /* binding */ peerCaOn; },
-/* harmony export */   ae: function() { return /* binding */ installationOn; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
+__webpack_require__.d(__webpack_exports__, {
+Ob: function() { return /* binding */ layoutOn; },
+U$: function() { return /* binding */ peerCaOn; },
+ae: function() { return /* binding */ installationOn; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+var _adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 
 
 
@@ -32215,17 +31944,17 @@ const peerCaOn = (host) => installationOn(host).peerCa?.pem ?? '';
 /***/ 98872:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Nu: function() { return /* binding */ oldPortAdvice; },
-/* harmony export */   TB: function() { return /* binding */ findListedMember; },
-/* harmony export */   j6: function() { return /* binding */ membershipDifferences; },
-/* harmony export */   uW: function() { return /* binding */ matchesNameOrAddress; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96556);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+Nu: function() { return /* binding */ oldPortAdvice; },
+TB: function() { return /* binding */ findListedMember; },
+j6: function() { return /* binding */ membershipDifferences; },
+uW: function() { return /* binding */ matchesNameOrAddress; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96556);
+var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
 
 
 
@@ -32291,23 +32020,23 @@ const oldPortAdvice = (desired, { peerUrls: [url = ''] }) => {
 /***/ 78332:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P6: function() { return /* binding */ presentMembers; },
-/* harmony export */   QR: function() { return /* binding */ parseOurUnit; },
-/* harmony export */   cF: function() { return /* binding */ unsetInputResolver; },
-/* harmony export */   dV: function() { return /* binding */ mayHoldSecret; },
-/* harmony export */   es: function() { return /* binding */ flagsToInherit; },
-/* harmony export */   fA: function() { return /* binding */ mostCommon; },
-/* harmony export */   pX: function() { return /* binding */ presentMemberOn; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
-/* harmony import */ var _installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
+__webpack_require__.d(__webpack_exports__, {
+P6: function() { return /* binding */ presentMembers; },
+QR: function() { return /* binding */ parseOurUnit; },
+cF: function() { return /* binding */ unsetInputResolver; },
+dV: function() { return /* binding */ mayHoldSecret; },
+es: function() { return /* binding */ flagsToInherit; },
+fA: function() { return /* binding */ mostCommon; },
+pX: function() { return /* binding */ presentMemberOn; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+var _installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
 
 
 
@@ -32374,10 +32103,10 @@ const unsetInputResolver = (desired) => (input, value, found, fallback = value) 
 /***/ 57341:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   a: function() { return /* binding */ hasAfterHook; },
-/* harmony export */   d: function() { return /* binding */ recordedTurns; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+a: function() { return /* binding */ hasAfterHook; },
+d: function() { return /* binding */ recordedTurns; }
+});
 const recordedTurns = ({ hosts, cluster }) => {
 	const turns = hosts.flatMap(({ member: host, unfinishedTurns = [] }) => unfinishedTurns.map((turn) => {
 		const { removal, act } = turn;
@@ -32395,18 +32124,18 @@ const hasAfterHook = ({ roll }) => roll.afterMember !== '';
 /***/ 80572:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   dd: function() { return /* binding */ currentVersionOf; },
-/* harmony export */   fR: function() { return /* binding */ whyStartIsUnsafe; },
-/* harmony export */   nU: function() { return /* binding */ installedVersion; },
-/* harmony export */   tc: function() { return /* binding */ isDowngradeEnabled; },
-/* harmony export */   u7: function() { return /* binding */ currentVersionsOf; },
-/* harmony export */   ut: function() { return /* binding */ clusterVersionOf; },
-/* harmony export */   w0: function() { return /* binding */ releasesOf; }
-/* harmony export */ });
-/* harmony import */ var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65304);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+__webpack_require__.d(__webpack_exports__, {
+dd: function() { return /* binding */ currentVersionOf; },
+fR: function() { return /* binding */ whyStartIsUnsafe; },
+nU: function() { return /* binding */ installedVersion; },
+tc: function() { return /* binding */ isDowngradeEnabled; },
+u7: function() { return /* binding */ currentVersionsOf; },
+ut: function() { return /* binding */ clusterVersionOf; },
+w0: function() { return /* binding */ releasesOf; }
+});
+var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65304);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96556);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
 
 
 
@@ -32440,16 +32169,16 @@ const installedVersion = ({ binaries, process }) => {
 /***/ 4880:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   ar: function() { return /* binding */ withUsableLocalRoutes; },
-/* harmony export */   oE: function() { return /* binding */ withCurrentAddresses; },
-/* harmony export */   rA: function() { return /* binding */ withRetainedAddresses; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87357);
-/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
+__webpack_require__.d(__webpack_exports__, {
+ar: function() { return /* binding */ withUsableLocalRoutes; },
+oE: function() { return /* binding */ withCurrentAddresses; },
+rA: function() { return /* binding */ withRetainedAddresses; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87357);
+var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
 
 
 
@@ -32523,15 +32252,10 @@ __webpack_require__.d(__webpack_exports__, {
   W: function() { return /* binding */ checkClientAccess; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/auth/users.ts
 var auth_users = __webpack_require__(46501);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/users/client-auth.ts
 var client_auth = __webpack_require__(90128);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/users/gateway-identity.ts
 /*
@@ -32643,25 +32367,25 @@ const missingUserWarnings = (desired, { authConfigs, currentAuth, willAuthBeOn }
 /***/ 90128:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PS: function() { return /* binding */ authConfigsOf; },
-/* harmony export */   Uz: function() { return /* binding */ neededUsers; },
-/* harmony export */   dv: function() { return /* binding */ deployUserNames; },
-/* harmony export */   nh: function() { return /* binding */ authConfigOfRunningMember; },
-/* harmony export */   u0: function() { return /* binding */ lockOutFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+__webpack_require__.d(__webpack_exports__, {
+PS: function() { return /* binding */ authConfigsOf; },
+Uz: function() { return /* binding */ neededUsers; },
+dv: function() { return /* binding */ deployUserNames; },
+nh: function() { return /* binding */ authConfigOfRunningMember; },
+u0: function() { return /* binding */ lockOutFindings; }
+});
+var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
 
 
 
@@ -32785,24 +32509,24 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 /***/ 49689:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ge: function() { return /* binding */ otherEtcdNotes; },
-/* harmony export */   e8: function() { return /* binding */ riskySettings; },
-/* harmony export */   f0: function() { return /* binding */ riskWarnings; },
-/* harmony export */   i: function() { return /* binding */ quotaOfMember; },
-/* harmony export */   oq: function() { return /* binding */ membersNearQuota; }
-/* harmony export */ });
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(97918);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(70640);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+Ge: function() { return /* binding */ otherEtcdNotes; },
+e8: function() { return /* binding */ riskySettings; },
+f0: function() { return /* binding */ riskWarnings; },
+i: function() { return /* binding */ quotaOfMember; },
+oq: function() { return /* binding */ membersNearQuota; }
+});
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
+var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(97918);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
+var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(70640);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 
 
 
@@ -32884,20 +32608,20 @@ const quotaOfMember = ({ hosts }, member) => {
 /***/ 34451:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   KF: function() { return /* binding */ unverifiedAuthenticationWarning; },
-/* harmony export */   WJ: function() { return /* binding */ plainListenerWarnings; },
-/* harmony export */   Y5: function() { return /* binding */ sandboxWarning; },
-/* harmony export */   YI: function() { return /* binding */ settingWarnings; },
-/* harmony export */   iz: function() { return /* binding */ otherSettingWarnings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-/* harmony import */ var _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58070);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+KF: function() { return /* binding */ unverifiedAuthenticationWarning; },
+WJ: function() { return /* binding */ plainListenerWarnings; },
+Y5: function() { return /* binding */ sandboxWarning; },
+YI: function() { return /* binding */ settingWarnings; },
+iz: function() { return /* binding */ otherSettingWarnings; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+var _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58070);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 
 
 
@@ -32961,13 +32685,13 @@ const unverifiedAuthenticationWarning = (timer) => `a deploy has enabled authent
 /***/ 856:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   J: function() { return /* binding */ failureDetails; },
-/* harmony export */   j: function() { return /* binding */ limitedAnnotations; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9568);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+J: function() { return /* binding */ failureDetails; },
+j: function() { return /* binding */ limitedAnnotations; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _message_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9568);
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 
 
 
@@ -33025,10 +32749,10 @@ line.replace(/\u001b\[[0-9;]*m/g, '');
 /***/ 11197:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ TABLE_WIDTH; },
-/* harmony export */   u: function() { return /* binding */ alignedColumns; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+k: function() { return /* binding */ TABLE_WIDTH; },
+u: function() { return /* binding */ alignedColumns; }
+});
 const TABLE_WIDTH = 80;
 const INDENT = '  ';
 const alignedColumns = (heading, cells, maxWidth = TABLE_WIDTH) => {
@@ -33063,22 +32787,22 @@ const columnsByLine = (widths, gap, maxWidth) => {
 /***/ 12471:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   VE: function() { return /* binding */ diagnosisSection; },
-/* harmony export */   cz: function() { return /* binding */ earlyDiagnosisLines; },
-/* harmony export */   dc: function() { return /* binding */ diagnosisLines; },
-/* harmony export */   el: function() { return /* binding */ diagnosisHeadline; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35504);
-/* harmony import */ var _health_causes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93504);
-/* harmony import */ var _health_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69627);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
-/* harmony import */ var _columns_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11197);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54285);
-/* harmony import */ var _status_table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(49187);
+__webpack_require__.d(__webpack_exports__, {
+VE: function() { return /* binding */ diagnosisSection; },
+cz: function() { return /* binding */ earlyDiagnosisLines; },
+dc: function() { return /* binding */ diagnosisLines; },
+el: function() { return /* binding */ diagnosisHeadline; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35504);
+var _health_causes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93504);
+var _health_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69627);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+var _columns_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(11197);
+var _markdown_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54285);
+var _status_table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(49187);
 
 
 
@@ -33280,9 +33004,7 @@ __webpack_require__.d(__webpack_exports__, {
   B: function() { return /* binding */ layOutError; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
 ;// CONCATENATED MODULE: ./src/report/next-run.ts
 const advisedRunOf = ({ advice = [], nextRun }) => {
@@ -33292,9 +33014,7 @@ const advisedRunOf = ({ advice = [], nextRun }) => {
 		advice.reduce((all, run) => ({ ...all, ...run, set: { ...all.set, ...run.set } })));
 };
 
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/report/redact.ts
 var report_redact = __webpack_require__(20649);
 ;// CONCATENATED MODULE: ./src/report/problems.ts
 
@@ -33411,23 +33131,23 @@ const listItemLines = (item, commandFor) => [
 /***/ 32794:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BK: function() { return /* binding */ renderReportJson; },
-/* harmony export */   DC: function() { return /* binding */ REPORT_SCHEMA; },
-/* harmony export */   iY: function() { return /* binding */ planJson; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+BK: function() { return /* binding */ renderReportJson; },
+DC: function() { return /* binding */ REPORT_SCHEMA; },
+iY: function() { return /* binding */ planJson; }
+});
 /* unused harmony export reportDocument */
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(10415);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(9568);
-/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_finding_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87269);
-/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93095);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
-/* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59834);
-/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48227);
-/* harmony import */ var _status_table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49187);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _health_verdict_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(10415);
+var _message_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(9568);
+var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _plan_finding_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87269);
+var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93095);
+var _plan_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
+var _publish_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59834);
+var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48227);
+var _status_table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49187);
 
 
 
@@ -33561,31 +33281,18 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: healthLines
 
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/endpoint-change.ts
 var endpoint_change = __webpack_require__(80658);
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/health/metrics-port.ts
 var metrics_port = __webpack_require__(78059);
-// EXTERNAL MODULE: ./src/health/status.ts
 var health_status = __webpack_require__(84630);
-// EXTERNAL MODULE: ./src/health/verdict.ts
 var verdict = __webpack_require__(10415);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 ;// CONCATENATED MODULE: ./src/report/changes.ts
 
@@ -33680,13 +33387,9 @@ const accessChangeClauses = (stages) => {
 	];
 };
 
-// EXTERNAL MODULE: ./src/report/diagnosis.ts
 var diagnosis = __webpack_require__(12471);
-// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
 var overview = __webpack_require__(48277);
-// EXTERNAL MODULE: ./src/report/snapshots.ts
 var snapshots = __webpack_require__(59171);
-// EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/report/lines.ts
 
@@ -33854,16 +33557,16 @@ const commitLatencyLines = (latencies) => latencies.map(({ endpoint, p50, p99, m
 /***/ 54285:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DV: function() { return /* binding */ codeBlock; },
-/* harmony export */   FV: function() { return /* binding */ escapeMarkdown; },
-/* harmony export */   L$: function() { return /* binding */ mermaidDiagram; },
-/* harmony export */   _b: function() { return /* binding */ mermaidLabel; },
-/* harmony export */   om: function() { return /* binding */ block; },
-/* harmony export */   p_: function() { return /* binding */ list; },
-/* harmony export */   tp: function() { return /* binding */ table; },
-/* harmony export */   v8: function() { return /* binding */ layOut; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+DV: function() { return /* binding */ codeBlock; },
+FV: function() { return /* binding */ escapeMarkdown; },
+L$: function() { return /* binding */ mermaidDiagram; },
+_b: function() { return /* binding */ mermaidLabel; },
+om: function() { return /* binding */ block; },
+p_: function() { return /* binding */ list; },
+tp: function() { return /* binding */ table; },
+v8: function() { return /* binding */ layOut; }
+});
 const block = (...lines) => ({ before: lines, rows: [], after: [] });
 const LEFT_OUT = '*Some of this was left out to keep the page small; the report holds all of it.*';
 const layOut = (pieces, maxBytes) => {
@@ -33966,18 +33669,18 @@ const mermaidDiagram = (config, lines) => {
 /***/ 3573:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   MB: function() { return /* binding */ describeDuration; },
-/* harmony export */   _4: function() { return /* binding */ WITH_SOAK; },
-/* harmony export */   gw: function() { return /* binding */ describeHealth; },
-/* harmony export */   iu: function() { return /* binding */ RENEWALS; },
-/* harmony export */   nV: function() { return /* binding */ planContext; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78663);
-/* harmony import */ var _plan_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _plan_state_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20460);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+MB: function() { return /* binding */ describeDuration; },
+_4: function() { return /* binding */ WITH_SOAK; },
+gw: function() { return /* binding */ describeHealth; },
+iu: function() { return /* binding */ RENEWALS; },
+nV: function() { return /* binding */ planContext; }
+});
+var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78663);
+var _plan_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+var _plan_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+var _plan_state_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20460);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 
 
 
@@ -34043,27 +33746,16 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: OUTPUT_NAMES
 
-// EXTERNAL MODULE: ./src/cluster/data/snapshots.ts
 var snapshots = __webpack_require__(25974);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/health/finding.ts
 var health_finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
-// EXTERNAL MODULE: ./src/health/kind.ts
 var kind = __webpack_require__(41898);
-// EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
-// EXTERNAL MODULE: ./src/health/risks.ts
 var risks = __webpack_require__(36978);
-// EXTERNAL MODULE: ./src/health/status.ts
 var health_status = __webpack_require__(84630);
-// EXTERNAL MODULE: ./src/health/verdict.ts
 var health_verdict = __webpack_require__(10415);
 ;// CONCATENATED MODULE: ./src/report/prometheus.ts
 
@@ -34189,11 +33881,8 @@ const escapeLabel = (text) => text
 	.replaceAll('\n', '\\n')
 	.replace(/\p{Cc}/gu, ' ');
 
-// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
 var publish = __webpack_require__(59834);
-// EXTERNAL MODULE: ./src/report/summary.ts + 4 modules
 var summary = __webpack_require__(79355);
-// EXTERNAL MODULE: ./src/report/summary/heading.ts
 var heading = __webpack_require__(69075);
 ;// CONCATENATED MODULE: ./src/report/outputs.ts
 
@@ -34351,25 +34040,15 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: irreversibleChanges, pointsOfNoReturn
 
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
 var point_of_no_return = __webpack_require__(66128);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
 var upgrade_rules = __webpack_require__(77559);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
 var releases_upgrade = __webpack_require__(74593);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 ;// CONCATENATED MODULE: ./src/plan/release/undo-advice.ts
 
@@ -34419,13 +34098,9 @@ const otherChangeToUndo = (plan) => {
 	return `the previous hosts${added.length > 0 ? `, and list ${added.join(' and ')} with leave` : ''}`;
 };
 
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/report/outlook.ts
 var outlook = __webpack_require__(3573);
-// EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/report/overview.ts
 
@@ -34580,9 +34255,9 @@ const describeOpenEnd = (reason) => `other changes are planned after that, becau
 /***/ 62568:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ describePhase; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$: function() { return /* binding */ describePhase; }
+});
 const PHASE_DESCRIPTIONS = {
 	preparation: 'preparing the change',
 	'earlier run': 'confirming or rolling back the change of an earlier run',
@@ -34622,24 +34297,24 @@ const describePhase = ({ member, phase }) => `${member === '' ? '' : `${member}:
 /***/ 20973:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fk: function() { return /* binding */ foldHousekeeping; },
-/* harmony export */   W3: function() { return /* binding */ mergeFileChanges; },
-/* harmony export */   _M: function() { return /* binding */ obstaclesOf; },
-/* harmony export */   an: function() { return /* binding */ describeImpact; },
-/* harmony export */   et: function() { return /* binding */ allMemberNames; },
-/* harmony export */   io: function() { return /* binding */ stageLines; },
-/* harmony export */   jw: function() { return /* binding */ mergeMessages; },
-/* harmony export */   r2: function() { return /* binding */ mergeSentences; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Fk: function() { return /* binding */ foldHousekeeping; },
+W3: function() { return /* binding */ mergeFileChanges; },
+_M: function() { return /* binding */ obstaclesOf; },
+an: function() { return /* binding */ describeImpact; },
+et: function() { return /* binding */ allMemberNames; },
+io: function() { return /* binding */ stageLines; },
+jw: function() { return /* binding */ mergeMessages; },
+r2: function() { return /* binding */ mergeSentences; }
+});
 /* unused harmony export nameMembers */
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
-/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
-/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27191);
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
+var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
+var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
+var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27191);
 
 
 
@@ -35040,7 +34715,6 @@ __webpack_require__.d(__webpack_exports__, {
   P: function() { return /* binding */ recordedJson; }
 });
 
-// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
 var publish = __webpack_require__(59834);
 ;// CONCATENATED MODULE: ./src/report/released-names.ts
 const RELEASED_FIELD_NAMES = {
@@ -35127,14 +34801,14 @@ const mergeMissing = (part, missing) => {
 /***/ 20649:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $I: function() { return /* binding */ redactAll; },
-/* harmony export */   Wi: function() { return /* binding */ maskableLines; },
-/* harmony export */   yK: function() { return /* binding */ makeSecretRegistry; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$I: function() { return /* binding */ redactAll; },
+Wi: function() { return /* binding */ maskableLines; },
+yK: function() { return /* binding */ makeSecretRegistry; }
+});
 /* unused harmony export makeRedactor */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
 
 
 const MIN_LINE_LENGTH = 8;
@@ -35233,26 +34907,26 @@ const makeSecretRegistry = () => {
 /***/ 59171:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   HH: function() { return /* binding */ oldDataLines; },
-/* harmony export */   Iz: function() { return /* binding */ undoOrDeleteLines; },
-/* harmony export */   Ue: function() { return /* binding */ snapshotListingSection; },
-/* harmony export */   Xn: function() { return /* binding */ snapshotListingLine; },
-/* harmony export */   fP: function() { return /* binding */ oldDataSection; },
-/* harmony export */   kR: function() { return /* binding */ snapshotLines; },
-/* harmony export */   oQ: function() { return /* binding */ describeChosenSnapshot; },
-/* harmony export */   ol: function() { return /* binding */ restoreSection; },
-/* harmony export */   zL: function() { return /* binding */ restoredLine; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
-/* harmony import */ var _columns_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(11197);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54285);
+__webpack_require__.d(__webpack_exports__, {
+HH: function() { return /* binding */ oldDataLines; },
+Iz: function() { return /* binding */ undoOrDeleteLines; },
+Ue: function() { return /* binding */ snapshotListingSection; },
+Xn: function() { return /* binding */ snapshotListingLine; },
+fP: function() { return /* binding */ oldDataSection; },
+kR: function() { return /* binding */ snapshotLines; },
+oQ: function() { return /* binding */ describeChosenSnapshot; },
+ol: function() { return /* binding */ restoreSection; },
+zL: function() { return /* binding */ restoredLine; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25974);
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(47891);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+var _columns_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(11197);
+var _markdown_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54285);
 
 
 
@@ -35370,19 +35044,19 @@ const restoreSection = ({ restored, startedAt }) => {
 /***/ 49187:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cd: function() { return /* binding */ statusLines; },
-/* harmony export */   IW: function() { return /* binding */ statusOfOutcome; },
-/* harmony export */   tu: function() { return /* binding */ labelledLines; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _health_latency_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42480);
-/* harmony import */ var _health_status_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84630);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
-/* harmony import */ var _columns_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(11197);
+__webpack_require__.d(__webpack_exports__, {
+Cd: function() { return /* binding */ statusLines; },
+IW: function() { return /* binding */ statusOfOutcome; },
+tu: function() { return /* binding */ labelledLines; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+var _health_latency_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42480);
+var _health_status_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(84630);
+var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+var _columns_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(11197);
 
 
 
@@ -35535,31 +35209,18 @@ __webpack_require__.d(__webpack_exports__, {
   B: function() { return /* binding */ renderSummary; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/health/verdict.ts
 var health_verdict = __webpack_require__(10415);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/report/diagnosis.ts
 var diagnosis = __webpack_require__(12471);
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/markdown.ts
 var markdown = __webpack_require__(54285);
-// EXTERNAL MODULE: ./src/report/snapshots.ts
 var snapshots = __webpack_require__(59171);
-// EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
-// EXTERNAL MODULE: ./src/cluster/roll/phase.ts
 var phase = __webpack_require__(1963);
-// EXTERNAL MODULE: ./src/health/advice.ts
 var advice = __webpack_require__(16888);
 ;// CONCATENATED MODULE: ./src/report/summary/checks.ts
 
@@ -35643,19 +35304,12 @@ const verdictChecksTable = (verdict) => {
 	]));
 };
 
-// EXTERNAL MODULE: ./src/report/summary/heading.ts
 var heading = __webpack_require__(69075);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var cluster_sizes = __webpack_require__(49024);
-// EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
 ;// CONCATENATED MODULE: ./src/report/summary/members.ts
 
@@ -35812,9 +35466,7 @@ const MEMBER_CHANGES = [
 	[['remove-old-data'], 'old data deleted'],
 ];
 
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
 var overview = __webpack_require__(48277);
 ;// CONCATENATED MODULE: ./src/report/summary/plan.ts
 
@@ -36011,7 +35663,6 @@ const TICKS = [
 const MAX_TICKS = 12;
 const tickInterval = (totalMs) => TICKS.find(({ ms }) => totalMs / ms <= MAX_TICKS)?.name ?? '1hour';
 
-// EXTERNAL MODULE: ./src/report/upgrade-evidence.ts
 var upgrade_evidence = __webpack_require__(92694);
 ;// CONCATENATED MODULE: ./src/report/summary.ts
 
@@ -36134,20 +35785,20 @@ const summaryFooter = (outcome) => {
 /***/ 69075:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   V: function() { return /* binding */ totalMs; },
-/* harmony export */   h: function() { return /* binding */ summaryHeading; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
-/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
-/* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98774);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(54285);
-/* harmony import */ var _phases_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62568);
+__webpack_require__.d(__webpack_exports__, {
+V: function() { return /* binding */ totalMs; },
+h: function() { return /* binding */ summaryHeading; }
+});
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
+var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+var _lines_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98774);
+var _markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(54285);
+var _phases_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62568);
 
 
 
@@ -36249,14 +35900,14 @@ const describeSuccess = (outcome) => {
 /***/ 92694:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   p: function() { return /* binding */ evidenceLines; },
-/* harmony export */   r: function() { return /* binding */ evidenceSection; }
-/* harmony export */ });
-/* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54285);
+__webpack_require__.d(__webpack_exports__, {
+p: function() { return /* binding */ evidenceLines; },
+r: function() { return /* binding */ evidenceSection; }
+});
+var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54285);
 
 
 
@@ -36322,17 +35973,17 @@ const evidenceSection = ({ upgradeEvidence }) => upgradeEvidence === undefined
 /***/ 58830:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   p: function() { return /* binding */ detectEnvironment; }
-/* harmony export */ });
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _ci_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52243);
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27549);
-/* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5629);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
+__webpack_require__.d(__webpack_exports__, {
+p: function() { return /* binding */ detectEnvironment; }
+});
+var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
+var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _ci_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52243);
+var _ci_port_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(27549);
+var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5629);
+var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
 
 
 
@@ -36375,21 +36026,21 @@ const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').fi
 /***/ 38941:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Al: function() { return /* binding */ startSnapshotLists; },
-/* harmony export */   Cv: function() { return /* binding */ storedSnapshotsOn; },
-/* harmony export */   Iq: function() { return /* binding */ collectSnapshots; },
-/* harmony export */   KD: function() { return /* binding */ checkSnapshotAge; },
-/* harmony export */   al: function() { return /* binding */ snapshotsForPlan; },
-/* harmony export */   qS: function() { return /* binding */ findNewestSnapshot; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _host_stored_snapshots_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(219);
-/* harmony import */ var _plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(134);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+Al: function() { return /* binding */ startSnapshotLists; },
+Cv: function() { return /* binding */ storedSnapshotsOn; },
+Iq: function() { return /* binding */ collectSnapshots; },
+KD: function() { return /* binding */ checkSnapshotAge; },
+al: function() { return /* binding */ snapshotsForPlan; },
+qS: function() { return /* binding */ findNewestSnapshot; }
+});
+var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _host_stored_snapshots_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(219);
+var _plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(134);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
 
 
 
@@ -36474,25 +36125,15 @@ __webpack_require__.d(__webpack_exports__, {
   d: function() { return /* binding */ issueClientCertificates; }
 });
 
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/runner/files.ts
 var runner_files = __webpack_require__(40869);
-// EXTERNAL MODULE: ./src/etcd/common-name.ts
 var common_name = __webpack_require__(34293);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 ;// CONCATENATED MODULE: ./src/run/certificates/client-names.ts
 
@@ -36535,9 +36176,7 @@ const checkClientNames = async (desired, sites) => {
 	];
 };
 
-// EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
 var client_tls = __webpack_require__(51055);
-// EXTERNAL MODULE: ./src/run/certificates/issue.ts
 var certificates_issue = __webpack_require__(89201);
 ;// CONCATENATED MODULE: ./src/run/certificates/client-files.ts
 
@@ -36594,19 +36233,19 @@ const issueClientFiles = async (run, { name, folder: directory, usesPassword }, 
 /***/ 51055:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B6: function() { return /* binding */ endpointTls; },
-/* harmony export */   Ge: function() { return /* binding */ userCallOptions; },
-/* harmony export */   lR: function() { return /* binding */ clientTls; },
-/* harmony export */   w3: function() { return /* binding */ readMemberCas; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
-/* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73285);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60439);
+__webpack_require__.d(__webpack_exports__, {
+B6: function() { return /* binding */ endpointTls; },
+Ge: function() { return /* binding */ userCallOptions; },
+lR: function() { return /* binding */ clientTls; },
+w3: function() { return /* binding */ readMemberCas; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
+var _host_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73285);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60439);
 
 
 
@@ -36668,18 +36307,18 @@ const endpointTls = ({ request, secrets }) => ({
 /***/ 26615:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EG: function() { return /* binding */ observedPems; },
-/* harmony export */   K2: function() { return /* binding */ recordCertificateExpiry; },
-/* harmony export */   Oq: function() { return /* binding */ readMemberPems; },
-/* harmony export */   uJ: function() { return /* binding */ warnOfClientCertificate; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+EG: function() { return /* binding */ observedPems; },
+K2: function() { return /* binding */ recordCertificateExpiry; },
+Oq: function() { return /* binding */ readMemberPems; },
+uJ: function() { return /* binding */ warnOfClientCertificate; }
+});
 /* unused harmony export expiryWarning */
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97621);
-/* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73285);
-/* harmony import */ var _host_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97621);
+var _host_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73285);
+var _host_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
 
 
 
@@ -36748,14 +36387,14 @@ const warnOfClientCertificate = (run) => {
 /***/ 89201:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   w: function() { return /* binding */ issuePair; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+w: function() { return /* binding */ issuePair; }
+});
 /* unused harmony export signWithCommand */
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
-/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57054);
-/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(40924);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
+var _pki_review_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57054);
+var _runner_shell_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(40924);
 
 
 
@@ -36810,16 +36449,16 @@ const issuePair = async (run, { holder, request }) => {
 /***/ 60603:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O0: function() { return /* binding */ SHUTDOWN_MS; },
-/* harmony export */   RQ: function() { return /* binding */ watchSignals; },
-/* harmony export */   hI: function() { return /* binding */ abortedRunFailure; },
-/* harmony export */   mm: function() { return /* binding */ isCancelled; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+O0: function() { return /* binding */ SHUTDOWN_MS; },
+RQ: function() { return /* binding */ watchSignals; },
+hI: function() { return /* binding */ abortedRunFailure; },
+mm: function() { return /* binding */ isCancelled; }
+});
 /* unused harmony export Cancelled */
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78474);
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var node_events__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78474);
+var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 
 
 const SHUTDOWN_MS = 6000;
@@ -36939,18 +36578,18 @@ const abortReason = ({ reason }) => reason instanceof _failure_js__WEBPACK_IMPOR
 /***/ 15744:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $e: function() { return /* binding */ removeStaleRunnerFiles; },
-/* harmony export */   F0: function() { return /* binding */ CERTIFICATE_DIR_PREFIX; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$e: function() { return /* binding */ removeStaleRunnerFiles; },
+F0: function() { return /* binding */ CERTIFICATE_DIR_PREFIX; }
+});
 /* unused harmony export cleanUpAfterMainStep */
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _partial_downloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43058);
-/* harmony import */ var _runner_archive_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15412);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _partial_downloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43058);
+var _runner_archive_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15412);
 // The post step bundles this file. It must not import the reports, which would bring the planner along.
 
 
@@ -37000,12 +36639,12 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 /***/ 32120:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G: function() { return /* binding */ withChangesOfRun; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
-/* harmony import */ var _report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20973);
+__webpack_require__.d(__webpack_exports__, {
+G: function() { return /* binding */ withChangesOfRun; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+var _report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20973);
 /*
  * A failing check reports that nothing was changed, because it does not know what the run did before it. This
  * file corrects that claim from the record that also sets the output `changed`.
@@ -37043,24 +36682,24 @@ const describeChanges = (stages, rolledBack) => {
 /***/ 67443:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   _6: function() { return /* binding */ showLastStart; },
-/* harmony export */   ec: function() { return /* binding */ downMembers; },
-/* harmony export */   jz: function() { return /* binding */ withFailureExplained; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+_6: function() { return /* binding */ showLastStart; },
+ec: function() { return /* binding */ downMembers; },
+jz: function() { return /* binding */ withFailureExplained; }
+});
 /* unused harmony exports wouldDeployStart, hasQuorum */
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6193);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _health_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16888);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5565);
-/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
-/* harmony import */ var _host_site_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(37451);
-/* harmony import */ var _report_annotations_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(856);
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(47891);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6193);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _health_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16888);
+var _health_service_state_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5565);
+var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
+var _host_site_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(37451);
+var _report_annotations_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(856);
 // Adds to a failure why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/exit-reason.ts.
 
@@ -37229,17 +36868,17 @@ const logService = (run, { member, layout: { serviceName } }, [status, journal],
 /***/ 96192:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ex: function() { return /* binding */ untilAnyHostAnswers; },
-/* harmony export */   MK: function() { return /* binding */ closeSessions; },
-/* harmony export */   Uh: function() { return /* binding */ retryingOpener; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2673);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+Ex: function() { return /* binding */ untilAnyHostAnswers; },
+MK: function() { return /* binding */ closeSessions; },
+Uh: function() { return /* binding */ retryingOpener; }
+});
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
+var _ssh_session_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2673);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
 
 
 
@@ -37383,25 +37022,15 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: verdictWarnings, versionAdvisories
 
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
 var release_warning = __webpack_require__(48969);
-// EXTERNAL MODULE: ./src/health/advice.ts
 var advice = __webpack_require__(16888);
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/health/ranking.ts
 var ranking = __webpack_require__(18936);
 ;// CONCATENATED MODULE: ./src/health/attempts.ts
 
@@ -37452,19 +37081,12 @@ const recoveredFinding = (failed, waitedMs) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/health/evaluate.ts + 20 modules
 var health_evaluate = __webpack_require__(60155);
-// EXTERNAL MODULE: ./src/observe/health/probe.ts
 var probe = __webpack_require__(34737);
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/run/health/failure.ts
 var health_failure = __webpack_require__(33638);
-// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
-// EXTERNAL MODULE: ./src/run/health/repair-login.ts
 var repair_login = __webpack_require__(73223);
 ;// CONCATENATED MODULE: ./src/run/health/check.ts
 
@@ -37624,14 +37246,14 @@ const versionAdvisories = ({ endpoints }, operation) => {
 /***/ 19699:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G: function() { return /* binding */ probeFromHosts; },
-/* harmony export */   f: function() { return /* binding */ clientCollector; }
-/* harmony export */ });
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2831);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _observe_data_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61506);
-/* harmony import */ var _observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(34737);
+__webpack_require__.d(__webpack_exports__, {
+G: function() { return /* binding */ probeFromHosts; },
+f: function() { return /* binding */ clientCollector; }
+});
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2831);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+var _observe_data_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61506);
+var _observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(34737);
 
 
 
@@ -37692,19 +37314,12 @@ __webpack_require__.d(__webpack_exports__, {
   N: function() { return /* binding */ probeCommitsFromRunner; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var host_etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/inputs/etcd-login.ts
 var etcd_login = __webpack_require__(75919);
-// EXTERNAL MODULE: ./src/observe/gateway.ts
 var observe_gateway = __webpack_require__(59594);
-// EXTERNAL MODULE: ./src/observe/health/commit-probe.ts
 var commit_probe = __webpack_require__(31613);
-// EXTERNAL MODULE: ./src/etcd/api/replies.ts
 var replies = __webpack_require__(43941);
 ;// CONCATENATED MODULE: ./src/observe/health/time-write.ts
 
@@ -37725,13 +37340,9 @@ const timeWriteOnHost = async (site, access, key, lease) => {
 	return ms >= MIN_WRITE_MS ? ms : undefined;
 };
 
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/runner/endpoint-connection.ts
 var endpoint_connection = __webpack_require__(39174);
-// EXTERNAL MODULE: ./src/ssh/forward.ts
 var forward = __webpack_require__(5587);
-// EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
 var client_tls = __webpack_require__(51055);
 ;// CONCATENATED MODULE: ./src/run/health/commit-latency.ts
 
@@ -37807,18 +37418,18 @@ const measureCommits = (run, targets) => run.group('Commit latency of every endp
 /***/ 33638:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   L: function() { return /* binding */ unhealthyFailure; },
-/* harmony export */   M: function() { return /* binding */ enforceFailOn; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _health_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16888);
-/* harmony import */ var _health_finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91071);
-/* harmony import */ var _health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35177);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+L: function() { return /* binding */ unhealthyFailure; },
+M: function() { return /* binding */ enforceFailOn; }
+});
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _health_advice_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16888);
+var _health_finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91071);
+var _health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(35177);
+var _health_verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
+var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
 
 
 
@@ -37913,13 +37524,9 @@ __webpack_require__.d(__webpack_exports__, {
   k: function() { return /* binding */ hostCollector; }
 });
 
-// EXTERNAL MODULE: ./src/observe/health/client-port.ts
 var client_port = __webpack_require__(38578);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/host/try-port.ts
 var try_port = __webpack_require__(43367);
 ;// CONCATENATED MODULE: ./src/observe/health/peer-ports.ts
 
@@ -37955,23 +37562,14 @@ const startPeerPortChecks = (members, sites) => {
 	return (endpoints) => Promise.all(attempts.map((finish) => finish(endpoints)));
 };
 
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/run/restore/unfinished.ts
 var unfinished = __webpack_require__(86763);
-// EXTERNAL MODULE: ./src/run/health/client-collector.ts
 var client_collector = __webpack_require__(19699);
-// EXTERNAL MODULE: ./src/run/health/metrics-sources.ts
 var metrics_sources = __webpack_require__(98882);
-// EXTERNAL MODULE: ./src/run/health/metrics.ts + 1 modules
 var metrics = __webpack_require__(67050);
-// EXTERNAL MODULE: ./src/run/health/raft-members.ts
 var raft_members = __webpack_require__(17579);
-// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
-// EXTERNAL MODULE: ./src/run/health/running-members.ts + 1 modules
 var running_members = __webpack_require__(42489);
-// EXTERNAL MODULE: ./src/run/health/stopped.ts
 var stopped = __webpack_require__(29509);
 ;// CONCATENATED MODULE: ./src/run/health/host-collector.ts
 
@@ -38029,19 +37627,19 @@ const hostCollector = (run, sites, windowMs) => {
 /***/ 98882:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GU: function() { return /* binding */ metricsFromEndpoints; },
-/* harmony export */   IJ: function() { return /* binding */ metricsFromProbe; },
-/* harmony export */   XP: function() { return /* binding */ metricsFromHosts; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+GU: function() { return /* binding */ metricsFromEndpoints; },
+IJ: function() { return /* binding */ metricsFromProbe; },
+XP: function() { return /* binding */ metricsFromHosts; }
+});
 /* unused harmony export UNREACHED_SOURCE */
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78059);
-/* harmony import */ var _health_reading_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81490);
-/* harmony import */ var _observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53874);
-/* harmony import */ var _observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51149);
-/* harmony import */ var _runner_endpoint_connection_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39174);
-/* harmony import */ var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51055);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78059);
+var _health_reading_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81490);
+var _observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53874);
+var _observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51149);
+var _runner_endpoint_connection_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39174);
+var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51055);
 
 
 
@@ -38110,15 +37708,10 @@ __webpack_require__.d(__webpack_exports__, {
   m: function() { return /* binding */ withMetrics; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/status/diagnosis.ts
 var diagnosis = __webpack_require__(35504);
-// EXTERNAL MODULE: ./src/etcd/api/vital-signs.ts
 var vital_signs = __webpack_require__(77584);
-// EXTERNAL MODULE: ./src/health/rules/requests.ts
 var requests = __webpack_require__(95426);
-// EXTERNAL MODULE: ./src/health/rules/slow-disk.ts
 var slow_disk = __webpack_require__(77551);
-// EXTERNAL MODULE: ./src/health/rules/slow-link.ts
 var slow_link = __webpack_require__(91026);
 ;// CONCATENATED MODULE: ./src/health/suspicion.ts
 
@@ -38141,15 +37734,10 @@ const isSyncing = (metrics, all) =>
 metrics.speed.logSyncs.window.samples === 0 &&
 	all.some(({ pendingProposals, speed }) => pendingProposals > 0 || speed.logSyncs.window.samples > 0);
 
-// EXTERNAL MODULE: ./src/observe/health/metrics.ts
 var metrics = __webpack_require__(53874);
-// EXTERNAL MODULE: ./src/observe/links.ts
 var observe_links = __webpack_require__(43405);
-// EXTERNAL MODULE: ./src/observe/metrics-client.ts
 var metrics_client = __webpack_require__(51149);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
 ;// CONCATENATED MODULE: ./src/run/health/metrics.ts
 
@@ -38302,11 +37890,11 @@ const peersInReadings = (run, { endpoints, members, healthy }, readings) => {
 /***/ 17579:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   N: function() { return /* binding */ findRaftMismatches; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
-/* harmony import */ var _observe_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87503);
+__webpack_require__.d(__webpack_exports__, {
+N: function() { return /* binding */ findRaftMismatches; }
+});
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+var _observe_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87503);
 
 
 const findRaftMismatches = async ({ endpoints, members }, sites) => {
@@ -38336,19 +37924,12 @@ __webpack_require__.d(__webpack_exports__, {
   _s: function() { return /* binding */ membersToTime; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/observe/health/percentiles.ts
 var percentiles = __webpack_require__(17947);
-// EXTERNAL MODULE: ./src/observe/health/pipeline.ts
 var pipeline = __webpack_require__(62742);
 ;// CONCATENATED MODULE: ./src/observe/health/read-latency.ts
 
@@ -38430,11 +38011,8 @@ const withStalls = (measured, durations) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/observe/metrics-client.ts
 var metrics_client = __webpack_require__(51149);
-// EXTERNAL MODULE: ./src/runner/endpoint-connection.ts
 var endpoint_connection = __webpack_require__(39174);
-// EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
 var client_tls = __webpack_require__(51055);
 ;// CONCATENATED MODULE: ./src/run/health/read-latency.ts
 
@@ -38470,11 +38048,11 @@ const latencyMeterAtEndpoints = ({ inputs }) => meterOnRoutes(inputs.request.end
 /***/ 73223:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I: function() { return /* binding */ withRootLoginAdvice; },
-/* harmony export */   q: function() { return /* binding */ rootLoginHints; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+__webpack_require__.d(__webpack_exports__, {
+I: function() { return /* binding */ withRootLoginAdvice; },
+q: function() { return /* binding */ rootLoginHints; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
 const REPAIR_LOGIN = {
 	metrics: 'with the ssh-user and SSH key that you deploy with, because this login cannot become root',
@@ -38517,53 +38095,29 @@ __webpack_require__.d(__webpack_exports__, {
   e: function() { return /* binding */ withoutHostReadings; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/cluster/roll/turn.ts
 var turn = __webpack_require__(61077);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/etcd/api/vital-signs.ts
 var vital_signs = __webpack_require__(77584);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/settings/quota.ts
 var quota = __webpack_require__(97918);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
-// EXTERNAL MODULE: ./src/health/reading.ts
 var reading = __webpack_require__(81490);
-// EXTERNAL MODULE: ./src/host/lock.ts
 var lock = __webpack_require__(62703);
-// EXTERNAL MODULE: ./src/host/turn-marker.ts
 var turn_marker = __webpack_require__(66538);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/observe/health/host-readings.ts
 var host_readings = __webpack_require__(14219);
-// EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
-// EXTERNAL MODULE: ./src/etcd/api/replies.ts
 var replies = __webpack_require__(43941);
-// EXTERNAL MODULE: ./src/health/timeline.ts
 var timeline = __webpack_require__(23471);
-// EXTERNAL MODULE: ./src/host/run-script.ts
 var run_script = __webpack_require__(15687);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
-// EXTERNAL MODULE: ./src/host/service.ts
 var host_service = __webpack_require__(39609);
-// EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
 var start_history = __webpack_require__(33555);
 ;// CONCATENATED MODULE: ./src/observe/health/journal.ts
 
@@ -38663,11 +38217,8 @@ const loggedEvents = (line) => {
 	return [{ type, at: Number(time) * 1000, ...(['raised', 'disarmed'].includes(type) && { alarm }) }];
 };
 
-// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var warnings_risks = __webpack_require__(49689);
-// EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
 var weak_settings = __webpack_require__(34451);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/health/running-members.ts
 // Takes the health readings that need root on each member's host: settings, certificates, journal and
@@ -38788,12 +38339,12 @@ const inspectRunningMembers = async ({ desired, startedAt, locks }, sites) => {
 /***/ 29509:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A: function() { return /* binding */ isClusterStopped; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+A: function() { return /* binding */ isClusterStopped; }
+});
 /* unused harmony export staysStopped */
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2831);
-/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39609);
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2831);
+var _host_service_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39609);
 
 
 const staysStopped = ({ activeState, downSince, startRefused, unitFileState, }) => activeState === 'failed' ||
@@ -38815,9 +38366,9 @@ const isClusterStopped = async ({ desired }, sites) => {
 /***/ 33543:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   u: function() { return /* binding */ loadDeploy; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+u: function() { return /* binding */ loadDeploy; }
+});
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
 const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 24747));
@@ -38828,9 +38379,9 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /***/ 27690:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: function() { return /* binding */ loadExecutors; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+P: function() { return /* binding */ loadExecutors; }
+});
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
 const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(813), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 51788));
@@ -38841,27 +38392,27 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /***/ 90254:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   h: function() { return /* binding */ findMembers; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(92767);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
-/* harmony import */ var _observe_query_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79096);
-/* harmony import */ var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
-/* harmony import */ var _plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78332);
-/* harmony import */ var _plan_unset_inputs_retained_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(4880);
-/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
-/* harmony import */ var _search_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47434);
-/* harmony import */ var _sites_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(33680);
-/* harmony import */ var _units_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(58111);
+__webpack_require__.d(__webpack_exports__, {
+h: function() { return /* binding */ findMembers; }
+});
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(47891);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(16918);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _cluster_request_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(92767);
+var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
+var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63869);
+var _observe_query_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79096);
+var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
+var _plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78332);
+var _plan_unset_inputs_retained_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(4880);
+var _run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
+var _search_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47434);
+var _sites_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(33680);
+var _units_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(58111);
 
 
 
@@ -39020,27 +38571,27 @@ const mismatchOfLists = (members, lists) => {
 /***/ 47434:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   An: function() { return /* binding */ discoverMember; },
-/* harmony export */   IZ: function() { return /* binding */ failureBeforeAnyChange; },
-/* harmony export */   Sh: function() { return /* binding */ withPortsAndServiceOf; },
-/* harmony export */   mt: function() { return /* binding */ requireClientTools; },
-/* harmony export */   oA: function() { return /* binding */ memberOn; },
-/* harmony export */   r0: function() { return /* binding */ searchHost; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2831);
-/* harmony import */ var _host_destroy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87096);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
-/* harmony import */ var _host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(30277);
-/* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26256);
-/* harmony import */ var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
-/* harmony import */ var _plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(26261);
-/* harmony import */ var _sites_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33680);
+__webpack_require__.d(__webpack_exports__, {
+An: function() { return /* binding */ discoverMember; },
+IZ: function() { return /* binding */ failureBeforeAnyChange; },
+Sh: function() { return /* binding */ withPortsAndServiceOf; },
+mt: function() { return /* binding */ requireClientTools; },
+oA: function() { return /* binding */ memberOn; },
+r0: function() { return /* binding */ searchHost; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2831);
+var _host_destroy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87096);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
+var _host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(30277);
+var _host_network_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26256);
+var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
+var _plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(26261);
+var _sites_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33680);
 
 
 
@@ -39112,23 +38663,23 @@ const requireClientTools = ({ ci, desired }, sites) => {
 /***/ 33680:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   KK: function() { return /* binding */ makeSite; },
-/* harmony export */   Rw: function() { return /* binding */ locksToTake; },
-/* harmony export */   nl: function() { return /* binding */ makeSites; },
-/* harmony export */   oX: function() { return /* binding */ withEtcdLogin; },
-/* harmony export */   ok: function() { return /* binding */ overSessions; },
-/* harmony export */   r1: function() { return /* binding */ locatedByInputs; },
-/* harmony export */   wp: function() { return /* binding */ sitesForStep; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
-/* harmony import */ var _inputs_etcd_login_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75919);
-/* harmony import */ var _plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6048);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74445);
-/* harmony import */ var _plan_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+KK: function() { return /* binding */ makeSite; },
+Rw: function() { return /* binding */ locksToTake; },
+nl: function() { return /* binding */ makeSites; },
+oX: function() { return /* binding */ withEtcdLogin; },
+ok: function() { return /* binding */ overSessions; },
+r1: function() { return /* binding */ locatedByInputs; },
+wp: function() { return /* binding */ sitesForStep; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
+var _inputs_etcd_login_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75919);
+var _plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6048);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74445);
+var _plan_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
 
 
 
@@ -39203,13 +38754,13 @@ const locksToTake = ({ desired: { layout, migrateLayout }, sites }) => sites.fla
 /***/ 58111:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ki: function() { return /* binding */ NEEDED_FILES; },
-/* harmony export */   g9: function() { return /* binding */ readUnits; },
-/* harmony export */   jT: function() { return /* binding */ unitQuery; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73285);
+__webpack_require__.d(__webpack_exports__, {
+Ki: function() { return /* binding */ NEEDED_FILES; },
+g9: function() { return /* binding */ readUnits; },
+jT: function() { return /* binding */ unitQuery; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _host_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73285);
 
 
 const NEEDED_FILES = [
@@ -39234,39 +38785,22 @@ __webpack_require__.d(__webpack_exports__, {
   R: function() { return /* binding */ performOperation; }
 });
 
-// EXTERNAL MODULE: ./src/run/ending/state-of-run.ts
 var state_of_run = __webpack_require__(32120);
-// EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
-// EXTERNAL MODULE: ./src/run/backup/snapshots.ts
 var snapshots = __webpack_require__(38941);
-// EXTERNAL MODULE: ./src/cluster/auth/users.ts
 var users = __webpack_require__(46501);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var api_etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/etcd/common-name.ts
 var common_name = __webpack_require__(34293);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
-// EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
-// EXTERNAL MODULE: ./src/observe/user-calls.ts
 var user_calls = __webpack_require__(66893);
-// EXTERNAL MODULE: ./src/observe/users.ts
 var observe_users = __webpack_require__(88512);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/users/client-access.ts + 1 modules
 var client_access = __webpack_require__(70532);
-// EXTERNAL MODULE: ./src/plan/users/client-auth.ts
 var client_auth = __webpack_require__(90128);
-// EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
 ;// CONCATENATED MODULE: ./src/run/certificates/auth-reading.ts
 
@@ -39343,29 +38877,17 @@ const requireNoAuthBypass = (desired, auth) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/run/certificates/expiry.ts
 var expiry = __webpack_require__(26615);
-// EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
-// EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var sessions = __webpack_require__(62853);
-// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/commit-latency.ts + 1 modules
 var commit_latency = __webpack_require__(80308);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/run/health/client-collector.ts
 var client_collector = __webpack_require__(19699);
-// EXTERNAL MODULE: ./src/run/health/metrics-sources.ts
 var metrics_sources = __webpack_require__(98882);
-// EXTERNAL MODULE: ./src/run/health/metrics.ts + 1 modules
 var metrics = __webpack_require__(67050);
-// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
-// EXTERNAL MODULE: ./src/run/health/running-members.ts + 1 modules
 var running_members = __webpack_require__(42489);
 ;// CONCATENATED MODULE: ./src/run/health/endpoint-collector.ts
 
@@ -39396,11 +38918,8 @@ const endpointCollector = (run, { etcdctl, clients, endpointCertificates }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/run/health/failure.ts
 var health_failure = __webpack_require__(33638);
-// EXTERNAL MODULE: ./src/health/advice.ts
 var health_advice = __webpack_require__(16888);
-// EXTERNAL MODULE: ./src/health/rules/maintenance.ts
 var maintenance = __webpack_require__(35177);
 ;// CONCATENATED MODULE: ./src/run/health/lost-quorum.ts
 
@@ -39423,23 +38942,14 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/host/service.ts
 var service = __webpack_require__(39609);
-// EXTERNAL MODULE: ./src/ssh/connect-failure.ts
 var connect_failure = __webpack_require__(52335);
-// EXTERNAL MODULE: ./src/ssh/wrappers.ts
 var wrappers = __webpack_require__(36044);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/run/first-connection.ts
 var first_connection = __webpack_require__(96192);
-// EXTERNAL MODULE: ./src/run/locate/for-queries.ts
 var for_queries = __webpack_require__(90254);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
 var host_collector = __webpack_require__(46902);
-// EXTERNAL MODULE: ./src/run/health/stopped.ts
 var stopped = __webpack_require__(29509);
 ;// CONCATENATED MODULE: ./src/run/health/reconnecting-collector.ts
 
@@ -39531,21 +39041,13 @@ const reconnectingCollector = (run, first) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/run/health/repair-login.ts
 var repair_login = __webpack_require__(73223);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/health/metrics-port.ts
 var metrics_port = __webpack_require__(78059);
-// EXTERNAL MODULE: ./src/ssh/session.ts + 6 modules
 var session = __webpack_require__(2673);
-// EXTERNAL MODULE: ./src/ssh/forward.ts
 var forward = __webpack_require__(5587);
-// EXTERNAL MODULE: ./src/ssh/host-session.ts
 var host_session = __webpack_require__(87955);
 ;// CONCATENATED MODULE: ./src/run/health/host-routes.ts
 
@@ -39597,9 +39099,7 @@ const hostRoute = (member, { sessions, failures, logIn }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/observe/health/self-report.ts
 var self_report = __webpack_require__(27560);
-// EXTERNAL MODULE: ./src/observe/metrics-client.ts
 var metrics_client = __webpack_require__(51149);
 ;// CONCATENATED MODULE: ./src/run/health/metrics-port-collector.ts
 
@@ -39821,9 +39321,7 @@ const checkWithRoot = async (run, collector) => {
 	await issueCheckedCertificates(run, sites, await finishReadingAuth());
 };
 
-// EXTERNAL MODULE: ./src/run/lazy.ts
 var lazy = __webpack_require__(33543);
-// EXTERNAL MODULE: ./src/run/load-executors.ts
 var load_executors = __webpack_require__(27690);
 ;// CONCATENATED MODULE: ./src/run/operations.ts
 
@@ -39875,23 +39373,14 @@ __webpack_require__.d(__webpack_exports__, {
   E: function() { return /* binding */ requireReviewedDestinations; }
 });
 
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
 var chosen_cluster = __webpack_require__(81476);
-// EXTERNAL MODULE: external "node:child_process"
 var external_node_child_process_ = __webpack_require__(31421);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
 var inputs_source = __webpack_require__(74540);
 ;// CONCATENATED MODULE: ./src/inputs/default-branch.ts
 
@@ -39971,23 +39460,14 @@ const textOrEmpty = (read) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/inputs/etcd.ts + 1 modules
 var etcd = __webpack_require__(91562);
-// EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
-// EXTERNAL MODULE: ./src/inputs/members.ts
 var members = __webpack_require__(5018);
-// EXTERNAL MODULE: ./src/inputs/mirror.ts
 var mirror = __webpack_require__(95754);
-// EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
 var parse = __webpack_require__(13718);
-// EXTERNAL MODULE: ./src/inputs/ssh.ts
 var ssh = __webpack_require__(18043);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/run/pull-request.ts
 
@@ -40146,10 +39626,10 @@ const mirrorObjections = (read, reviewed) => {
 /***/ 79371:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   v: function() { return /* binding */ obtainRelease; }
-/* harmony export */ });
-/* harmony import */ var _runner_archive_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15412);
+__webpack_require__.d(__webpack_exports__, {
+v: function() { return /* binding */ obtainRelease; }
+});
+var _runner_archive_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15412);
 
 const obtainRelease = ({ desired, inputs: { secrets }, environment, ci, signal }, { version, ...options }) => (0,_runner_archive_js__WEBPACK_IMPORTED_MODULE_0__/* .obtainArchive */ .CT)({
 	...options,
@@ -40166,14 +39646,14 @@ const obtainRelease = ({ desired, inputs: { secrets }, environment, ci, signal }
 /***/ 86763:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   J: function() { return /* binding */ explainUnfinishedRestore; },
-/* harmony export */   p: function() { return /* binding */ findUnfinishedRestore; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35177);
-/* harmony import */ var _host_restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30132);
+__webpack_require__.d(__webpack_exports__, {
+J: function() { return /* binding */ explainUnfinishedRestore; },
+p: function() { return /* binding */ findUnfinishedRestore; }
+});
+var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(35177);
+var _host_restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30132);
 
 
 
@@ -40216,18 +39696,18 @@ const findUnfinishedRestore = async (sessions) => {
 /***/ 19240:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Be: function() { return /* binding */ withDesired; },
-/* harmony export */   nP: function() { return /* binding */ buildOutcome; },
-/* harmony export */   uH: function() { return /* binding */ newRun; }
-/* harmony export */ });
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
-/* harmony import */ var _time_live_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9159);
+__webpack_require__.d(__webpack_exports__, {
+Be: function() { return /* binding */ withDesired; },
+nP: function() { return /* binding */ buildOutcome; },
+uH: function() { return /* binding */ newRun; }
+});
+var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _health_verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+var _time_live_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9159);
 
 
 
@@ -40314,37 +39794,21 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: localEtcdctl
 
-// EXTERNAL MODULE: external "node:fs/promises"
 var promises_ = __webpack_require__(51455);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/etcd/storage/data.ts
 var data = __webpack_require__(49830);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/key-sample.ts
 var key_sample = __webpack_require__(72204);
-// EXTERNAL MODULE: ./src/inputs/etcd-login.ts
 var etcd_login = __webpack_require__(75919);
-// EXTERNAL MODULE: ./src/observe/token-client.ts
 var token_client = __webpack_require__(53481);
-// EXTERNAL MODULE: external "node:child_process"
 var external_node_child_process_ = __webpack_require__(31421);
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:os"
 var external_node_os_ = __webpack_require__(48161);
-// EXTERNAL MODULE: ./src/cluster/auth/access.ts
 var access = __webpack_require__(90863);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/runner/archive.ts + 2 modules
 var runner_archive = __webpack_require__(15412);
 ;// CONCATENATED MODULE: ./src/runner/etcdctl.ts
 
@@ -40485,21 +39949,13 @@ const runTar = async (archive, args) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/runner/files.ts
 var files = __webpack_require__(40869);
-// EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
 var client_tls = __webpack_require__(51055);
-// EXTERNAL MODULE: ./src/run/certificates/expiry.ts
 var expiry = __webpack_require__(26615);
-// EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
-// EXTERNAL MODULE: external "node:tls"
 var external_node_tls_ = __webpack_require__(41692);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/ssh/trust-anchors.ts
 var trust_anchors = __webpack_require__(60439);
 ;// CONCATENATED MODULE: ./src/run/certificates/served.ts
 
@@ -40532,9 +39988,7 @@ const certificateAtEndpoint = (endpoint, client) => new Promise((resolve) => {
 }).catch(() => '');
 const chainAsPem = (certificate) => certificate ? certificate.toString() + chainAsPem(certificate.issuerCertificate) : '';
 
-// EXTERNAL MODULE: ./src/run/ending/clean-up.ts
 var clean_up = __webpack_require__(15744);
-// EXTERNAL MODULE: ./src/run/release-archive.ts
 var release_archive = __webpack_require__(79371);
 ;// CONCATENATED MODULE: ./src/run/runner-tools.ts
 
@@ -40644,17 +40098,11 @@ __webpack_require__.d(__webpack_exports__, {
   sH: function() { return /* binding */ withSessions; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/loggable-output.ts
 
@@ -40681,37 +40129,21 @@ const SAFE_SCRIPTS = new Set([
 ]);
 const isOutputSafeToLog = ({ script }) => SAFE_SCRIPTS.has(script);
 
-// EXTERNAL MODULE: ./src/host/lock.ts
 var lock = __webpack_require__(62703);
-// EXTERNAL MODULE: ./src/runner/shell.ts
 var shell = __webpack_require__(40924);
-// EXTERNAL MODULE: ./src/ssh/connect-failure.ts
 var connect_failure = __webpack_require__(52335);
-// EXTERNAL MODULE: ./src/ssh/session.ts + 6 modules
 var session = __webpack_require__(2673);
-// EXTERNAL MODULE: ./src/ssh/sudo-log.ts
 var sudo_log = __webpack_require__(91698);
-// EXTERNAL MODULE: ./src/ssh/sudo-password.ts
 var sudo_password = __webpack_require__(96451);
-// EXTERNAL MODULE: ./src/ssh/wrappers.ts
 var wrappers = __webpack_require__(36044);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
 var why_it_failed = __webpack_require__(67443);
-// EXTERNAL MODULE: ./src/run/first-connection.ts
 var first_connection = __webpack_require__(96192);
-// EXTERNAL MODULE: ./src/run/locate/for-queries.ts
 var for_queries = __webpack_require__(90254);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/run/locate/units.ts
 var units = __webpack_require__(58111);
-// EXTERNAL MODULE: ./src/run/restore/unfinished.ts
 var unfinished = __webpack_require__(86763);
-// EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 ;// CONCATENATED MODULE: ./src/run/sessions.ts
 
@@ -40972,31 +40404,18 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: MIN_ARCHIVE_BYTES, archiveDirectory, findCached, removeUnfinishedCacheFiles, sha256OfFile, whyNotArchive
 
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:fs/promises"
 var promises_ = __webpack_require__(51455);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: external "node:stream/consumers"
 var consumers_ = __webpack_require__(38321);
-// EXTERNAL MODULE: external "node:stream/promises"
 var external_node_stream_promises_ = __webpack_require__(46466);
-// EXTERNAL MODULE: external "node:zlib"
 var external_node_zlib_ = __webpack_require__(38522);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var releases_release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/time/live.ts
 var live = __webpack_require__(9159);
-// EXTERNAL MODULE: external "node:querystring"
 var external_node_querystring_ = __webpack_require__(41792);
-// EXTERNAL MODULE: external "node:stream"
 var external_node_stream_ = __webpack_require__(57075);
-// EXTERNAL MODULE: external "node:timers/promises"
 var external_node_timers_promises_ = __webpack_require__(58500);
 ;// CONCATENATED MODULE: ./src/runner/download-errors.ts
 const OR_ARCHIVE = 'or download the release in an earlier step and set archive';
@@ -41059,7 +40478,6 @@ const adviceAfterRetries = ({ host, proxy }) => proxy
 	? `check that ${proxy.name} is up and reaches ${host}, or set download-base-url or archive`
 	: `check that this machine reaches ${host} (no proxy was used; see HTTPS_PROXY and NO_PROXY), or set download-base-url or archive`;
 
-// EXTERNAL MODULE: ./src/runner/proxy.ts
 var proxy = __webpack_require__(5558);
 ;// CONCATENATED MODULE: ./src/runner/download.ts
 
@@ -41502,19 +40920,19 @@ const digestFailure = (what, sha256, expected, why) => new failure/* Failure */.
 /***/ 39174:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F: function() { return /* binding */ connectToEndpoint; },
-/* harmony export */   f: function() { return /* binding */ endpointAgent; }
-/* harmony export */ });
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44708);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_https__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41692);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+__webpack_require__.d(__webpack_exports__, {
+F: function() { return /* binding */ connectToEndpoint; },
+f: function() { return /* binding */ endpointAgent; }
+});
+var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
+var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
+var node_https__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44708);
+var node_https__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_https__WEBPACK_IMPORTED_MODULE_1__);
+var node_net__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_2__);
+var node_tls__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41692);
+var node_tls__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_3__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
 
 
 
@@ -41539,22 +40957,22 @@ const endpointAgent = (endpoint, client) => (0,_cluster_member_js__WEBPACK_IMPOR
 /***/ 40869:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   NN: function() { return /* binding */ withSecretFile; },
-/* harmony export */   Q9: function() { return /* binding */ writePrivately; },
-/* harmony export */   UO: function() { return /* binding */ encryptStream; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71243);
+__webpack_require__.d(__webpack_exports__, {
+NN: function() { return /* binding */ withSecretFile; },
+Q9: function() { return /* binding */ writePrivately; },
+UO: function() { return /* binding */ encryptStream; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var node_fs__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_1__);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51455);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_2__);
+var node_path__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_3__);
+var _durable_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
+var _git_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(71243);
 
 
 
@@ -41684,13 +41102,13 @@ const openUnlinkedFile = async (directories) => {
 /***/ 5558:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   iJ: function() { return /* binding */ proxyFor; },
-/* harmony export */   w3: function() { return /* binding */ withProxyVariables; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+iJ: function() { return /* binding */ proxyFor; },
+w3: function() { return /* binding */ withProxyVariables; }
+});
 /* unused harmony export isInAnyRange */
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
 
 const withProxyVariables = (url, start) => {
 	const { env } = process;
@@ -41738,21 +41156,21 @@ const familyOf = (address) => ((0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(ad
 /***/ 40924:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DB: function() { return /* binding */ runHook; },
-/* harmony export */   O8: function() { return /* binding */ environmentWithCredentials; },
-/* harmony export */   X0: function() { return /* binding */ signerFailure; },
-/* harmony export */   aU: function() { return /* binding */ runSigner; },
-/* harmony export */   hj: function() { return /* binding */ startLocalCommand; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+DB: function() { return /* binding */ runHook; },
+O8: function() { return /* binding */ environmentWithCredentials; },
+X0: function() { return /* binding */ signerFailure; },
+aU: function() { return /* binding */ runSigner; },
+hj: function() { return /* binding */ startLocalCommand; }
+});
 /* unused harmony exports waitForCommand, safeEnvironment, hookEnvironment */
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_readline__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80481);
-/* harmony import */ var node_readline__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_readline__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
+var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
+var node_readline__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80481);
+var node_readline__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_readline__WEBPACK_IMPORTED_MODULE_1__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 
 
 
@@ -41977,18 +41395,18 @@ const signerFailure = (name, why, next) => new _failure_js__WEBPACK_IMPORTED_MOD
 /***/ 63263:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ft: function() { return /* binding */ signWithKey; },
-/* harmony export */   Im: function() { return /* binding */ certifiedKeys; },
-/* harmony export */   WT: function() { return /* binding */ signByAgent; },
-/* harmony export */   aC: function() { return /* binding */ identityAgent; },
-/* harmony export */   iK: function() { return /* binding */ agentIdentities; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Ft: function() { return /* binding */ signWithKey; },
+Im: function() { return /* binding */ certifiedKeys; },
+WT: function() { return /* binding */ signByAgent; },
+aC: function() { return /* binding */ identityAgent; },
+iK: function() { return /* binding */ agentIdentities; }
+});
 /* unused harmony export keyWithOverrides */
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _library_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9521);
-/* harmony import */ var _wire_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63529);
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var _library_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9521);
+var _wire_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63529);
 
 
 
@@ -42106,27 +41524,27 @@ const sendSignedLoginRequest = (client, key, data, signature) => {
 /***/ 52335:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B5: function() { return /* binding */ isThrottled; },
-/* harmony export */   GZ: function() { return /* binding */ lacksEd25519; },
-/* harmony export */   IG: function() { return /* binding */ isKeyRejected; },
-/* harmony export */   R0: function() { return /* binding */ isUnreachable; },
-/* harmony export */   dg: function() { return /* binding */ isTransient; },
-/* harmony export */   lH: function() { return /* binding */ recordGreeting; },
-/* harmony export */   rB: function() { return /* binding */ mayBeBooting; },
-/* harmony export */   st: function() { return /* binding */ isHostKeyFailure; },
-/* harmony export */   vZ: function() { return /* binding */ connectFailure; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+B5: function() { return /* binding */ isThrottled; },
+GZ: function() { return /* binding */ lacksEd25519; },
+IG: function() { return /* binding */ isKeyRejected; },
+R0: function() { return /* binding */ isUnreachable; },
+dg: function() { return /* binding */ isTransient; },
+lH: function() { return /* binding */ recordGreeting; },
+rB: function() { return /* binding */ mayBeBooting; },
+st: function() { return /* binding */ isHostKeyFailure; },
+vZ: function() { return /* binding */ connectFailure; }
+});
 /* unused harmony export parseServerGreeting */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _dial_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64810);
-/* harmony import */ var _host_key_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95748);
-/* harmony import */ var _known_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62979);
-/* harmony import */ var _login_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61915);
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26262);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _dial_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64810);
+var _host_key_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95748);
+var _known_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62979);
+var _login_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61915);
+var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(26262);
 
 
 
@@ -42365,22 +41783,22 @@ const parseAlgorithmLists = (packet) => {
 /***/ 64810:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C3: function() { return /* binding */ unsafeTokenValues; },
-/* harmony export */   RV: function() { return /* binding */ unknownTokens; },
-/* harmony export */   bY: function() { return /* binding */ dialByCommand; },
-/* harmony export */   b_: function() { return /* binding */ batchWrites; },
-/* harmony export */   dR: function() { return /* binding */ proxyCommandFor; },
-/* harmony export */   ex: function() { return /* binding */ describeProxyFailure; },
-/* harmony export */   k6: function() { return /* binding */ dialDirect; }
-/* harmony export */ });
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26262);
+__webpack_require__.d(__webpack_exports__, {
+C3: function() { return /* binding */ unsafeTokenValues; },
+RV: function() { return /* binding */ unknownTokens; },
+bY: function() { return /* binding */ dialByCommand; },
+b_: function() { return /* binding */ batchWrites; },
+dR: function() { return /* binding */ proxyCommandFor; },
+ex: function() { return /* binding */ describeProxyFailure; },
+k6: function() { return /* binding */ dialDirect; }
+});
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+var _failure_kinds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(26262);
 
 
 
@@ -42514,12 +41932,12 @@ const proxyStream = ({ stdin, stdout, ended, stop }, toError) => {
 /***/ 26262:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hl: function() { return /* binding */ connectProblems; },
-/* harmony export */   T$: function() { return /* binding */ ConnectError; },
-/* harmony export */   zS: function() { return /* binding */ isLoginKeyMissing; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+__webpack_require__.d(__webpack_exports__, {
+Hl: function() { return /* binding */ connectProblems; },
+T$: function() { return /* binding */ ConnectError; },
+zS: function() { return /* binding */ isLoginKeyMissing; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
 class ConnectError extends Error {
 	problem;
@@ -42541,27 +41959,27 @@ const isLoginKeyMissing = (error) => connectProblems(error).some((problem) => pr
 /***/ 5587:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   QJ: function() { return /* binding */ openForwardedTls; },
-/* harmony export */   S2: function() { return /* binding */ CONNECTION_LOST; },
-/* harmony export */   cH: function() { return /* binding */ forwardedAgent; },
-/* harmony export */   e9: function() { return /* binding */ openTcpOver; }
-/* harmony export */ });
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78474);
-/* harmony import */ var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37067);
-/* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(44708);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_https__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57075);
-/* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_4___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_4__);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(41692);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_5___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_5__);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2343);
-/* harmony import */ var _host_session_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(87955);
-/* harmony import */ var _tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30979);
+__webpack_require__.d(__webpack_exports__, {
+QJ: function() { return /* binding */ openForwardedTls; },
+S2: function() { return /* binding */ CONNECTION_LOST; },
+cH: function() { return /* binding */ forwardedAgent; },
+e9: function() { return /* binding */ openTcpOver; }
+});
+var node_events__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78474);
+var node_events__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_events__WEBPACK_IMPORTED_MODULE_0__);
+var node_http__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(37067);
+var node_http__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_1__);
+var node_https__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(44708);
+var node_https__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_https__WEBPACK_IMPORTED_MODULE_2__);
+var node_net__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_3__);
+var node_stream__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57075);
+var node_stream__WEBPACK_IMPORTED_MODULE_4___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_4__);
+var node_tls__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(41692);
+var node_tls__WEBPACK_IMPORTED_MODULE_5___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_5__);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(2343);
+var _host_session_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(87955);
+var _tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30979);
 
 
 
@@ -42708,17 +42126,17 @@ const ignoreLateWrites = (stream) => {
 /***/ 55711:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Pl: function() { return /* binding */ frameReader; },
-/* harmony export */   WJ: function() { return /* binding */ streamReader; },
-/* harmony export */   YL: function() { return /* binding */ MAX_NOISE_BYTES; },
-/* harmony export */   b4: function() { return /* binding */ STORED_NOISE_BYTES; },
-/* harmony export */   e0: function() { return /* binding */ newMark; },
-/* harmony export */   fY: function() { return /* binding */ STATUS_BYTES; },
-/* harmony export */   uT: function() { return /* binding */ countedReader; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+__webpack_require__.d(__webpack_exports__, {
+Pl: function() { return /* binding */ frameReader; },
+WJ: function() { return /* binding */ streamReader; },
+YL: function() { return /* binding */ MAX_NOISE_BYTES; },
+b4: function() { return /* binding */ STORED_NOISE_BYTES; },
+e0: function() { return /* binding */ newMark; },
+fY: function() { return /* binding */ STATUS_BYTES; },
+uT: function() { return /* binding */ countedReader; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 
 const newMark = () => {
 	const text = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(16).toString('hex');
@@ -42888,14 +42306,14 @@ const countedReader = (mark, maxBytes, onFrame) => {
 /***/ 95748:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $V: function() { return /* binding */ explainHostKey; },
-/* harmony export */   An: function() { return /* binding */ hostKeyPolicy; },
-/* harmony export */   tz: function() { return /* binding */ pinFirstHostKey; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _known_hosts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62979);
-/* harmony import */ var _wire_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63529);
+__webpack_require__.d(__webpack_exports__, {
+$V: function() { return /* binding */ explainHostKey; },
+An: function() { return /* binding */ hostKeyPolicy; },
+tz: function() { return /* binding */ pinFirstHostKey; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _known_hosts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62979);
+var _wire_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63529);
 
 
 
@@ -42989,10 +42407,10 @@ const keyFileType = (type) => type === 'ssh-rsa' ? 'rsa' : type.startsWith('ecds
 /***/ 87955:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ OpenFailure; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ OpenFailure; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
 class OpenFailure extends Error {
 	kind;
@@ -43010,9 +42428,9 @@ class OpenFailure extends Error {
 /***/ 23103:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: function() { return /* binding */ KeyLocked; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+S: function() { return /* binding */ KeyLocked; }
+});
 class KeyLocked extends Error {
 	unlock;
 	constructor(unlock) {
@@ -43027,20 +42445,20 @@ class KeyLocked extends Error {
 /***/ 62979:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C2: function() { return /* binding */ knownKeyTypes; },
-/* harmony export */   Ex: function() { return /* binding */ checkHostKey; },
-/* harmony export */   M0: function() { return /* binding */ formatAddress; },
-/* harmony export */   P4: function() { return /* binding */ formatTarget; },
-/* harmony export */   TZ: function() { return /* binding */ knownHostsLine; },
-/* harmony export */   bY: function() { return /* binding */ certAuthorityLineNumber; },
-/* harmony export */   on: function() { return /* binding */ knownHostsName; },
-/* harmony export */   uJ: function() { return /* binding */ parseKnownHosts; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+C2: function() { return /* binding */ knownKeyTypes; },
+Ex: function() { return /* binding */ checkHostKey; },
+M0: function() { return /* binding */ formatAddress; },
+P4: function() { return /* binding */ formatTarget; },
+TZ: function() { return /* binding */ knownHostsLine; },
+bY: function() { return /* binding */ certAuthorityLineNumber; },
+on: function() { return /* binding */ knownHostsName; },
+uJ: function() { return /* binding */ parseKnownHosts; }
+});
 /* unused harmony export globMatches */
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _wire_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63529);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _wire_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63529);
 
 
 const globMatches = (pattern, name) => {
@@ -43151,14 +42569,14 @@ const formatTarget = ({ user, host, port }) => `${user}@${formatAddress(host, po
 /***/ 9521:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fs: function() { return /* binding */ nodeSsh; },
-/* harmony export */   T: function() { return /* binding */ loadCiphers; },
-/* harmony export */   Y0: function() { return /* binding */ protocolUtils; },
-/* harmony export */   Zf: function() { return /* binding */ keyParser; },
-/* harmony export */   p6: function() { return /* binding */ ssh2; },
-/* harmony export */   zj: function() { return /* binding */ CHACHA; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Fs: function() { return /* binding */ nodeSsh; },
+T: function() { return /* binding */ loadCiphers; },
+Y0: function() { return /* binding */ protocolUtils; },
+Zf: function() { return /* binding */ keyParser; },
+p6: function() { return /* binding */ ssh2; },
+zj: function() { return /* binding */ CHACHA; }
+});
 const CHACHA = 'chacha20-poly1305@openssh.com';
 let chaChaStarted;
 const loadCiphers = () => {
@@ -43197,16 +42615,16 @@ const keyParser = () => {
 /***/ 61915:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   jN: function() { return /* binding */ explainLogin; },
-/* harmony export */   mi: function() { return /* binding */ createLoginRecorder; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+jN: function() { return /* binding */ explainLogin; },
+mi: function() { return /* binding */ createLoginRecorder; }
+});
 /* unused harmony export explainCertificateLogin */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _agent_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63263);
-/* harmony import */ var _library_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9521);
-/* harmony import */ var _wire_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63529);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _agent_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63263);
+var _library_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9521);
+var _wire_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63529);
 
 
 
@@ -43435,14 +42853,14 @@ const accountAdvice = (banner, user) => {
 /***/ 63907:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: function() { return /* binding */ checkPrivateKey; },
-/* harmony export */   i: function() { return /* binding */ fromPkcs8; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _library_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9521);
-/* harmony import */ var _wire_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63529);
+__webpack_require__.d(__webpack_exports__, {
+f: function() { return /* binding */ checkPrivateKey; },
+i: function() { return /* binding */ fromPkcs8; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _library_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9521);
+var _wire_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63529);
 
 
 
@@ -43580,23 +42998,14 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: openJumpChain, openSessionOver
 
-// EXTERNAL MODULE: external "node:util"
 var external_node_util_ = __webpack_require__(57975);
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/ssh/connect-failure.ts
 var connect_failure = __webpack_require__(52335);
-// EXTERNAL MODULE: ./src/ssh/keyring.ts
 var keyring = __webpack_require__(23103);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
-// EXTERNAL MODULE: ./src/ssh/library.ts
 var library = __webpack_require__(9521);
-// EXTERNAL MODULE: ./src/ssh/login.ts
 var ssh_login = __webpack_require__(61915);
 ;// CONCATENATED MODULE: ./src/ssh/session-channel.ts
 const WINDOW = 2 * 1024 * 1024;
@@ -43750,9 +43159,7 @@ const recordExit = (channel) => {
 	return { channel, exitStatus: () => status };
 };
 
-// EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
 var failure_kinds = __webpack_require__(26262);
-// EXTERNAL MODULE: ./src/ssh/wire.ts
 var wire = __webpack_require__(63529);
 ;// CONCATENATED MODULE: ./src/ssh/connect.ts
 
@@ -43955,17 +43362,11 @@ const classifyHandshakeError = async (error, { stage, greeting }, timeoutMs, log
 	};
 };
 
-// EXTERNAL MODULE: ./src/ssh/dial.ts
 var ssh_dial = __webpack_require__(64810);
-// EXTERNAL MODULE: external "node:stream"
 var external_node_stream_ = __webpack_require__(57075);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/ssh/frame.ts
 var ssh_frame = __webpack_require__(55711);
-// EXTERNAL MODULE: external "node:timers/promises"
 var promises_ = __webpack_require__(58500);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/ssh/pool.ts
 
@@ -44103,7 +43504,6 @@ const createConnectionPool = (first, connectAgain) => {
 };
 const isRefusedSession = (error) => typeof error.reason === 'number';
 
-// EXTERNAL MODULE: ./src/ssh/shell.ts
 var shell = __webpack_require__(49000);
 ;// CONCATENATED MODULE: ./src/ssh/stream-input.ts
 const PIECE_BYTES = 128 * 1024;
@@ -44118,9 +43518,7 @@ const streamInput = async (input, channel, socket) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/ssh/sudo-failure.ts
 var sudo_failure = __webpack_require__(52354);
-// EXTERNAL MODULE: ./src/ssh/sudo-password.ts
 var sudo_password = __webpack_require__(96451);
 ;// CONCATENATED MODULE: ./src/ssh/exec.ts
 
@@ -44374,7 +43772,6 @@ const runRemoteCommand = async (context, command) => {
 	throw unknownOutcomeFailure(context, command.label, printed === '' ? outcome.why : `${outcome.why}; the host printed: ${printed}`);
 };
 
-// EXTERNAL MODULE: ./src/ssh/forward.ts
 var forward = __webpack_require__(5587);
 ;// CONCATENATED MODULE: ./src/ssh/hold.ts
 
@@ -44451,13 +43848,9 @@ const waitUntilReady = (context, command, execution) => new Promise((resolve, re
 	}), (error) => settle(() => reject(error)));
 });
 
-// EXTERNAL MODULE: ./src/ssh/host-key.ts
 var host_key = __webpack_require__(95748);
-// EXTERNAL MODULE: ./src/ssh/host-session.ts
 var host_session = __webpack_require__(87955);
-// EXTERNAL MODULE: ./src/ssh/private-key.ts
 var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/ssh/sudo-log.ts
 var sudo_log = __webpack_require__(91698);
 ;// CONCATENATED MODULE: ./src/ssh/session.ts
 
@@ -44710,13 +44103,13 @@ const withSharedCleanup = (sessions, cleanUp) => {
 /***/ 49000:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   JK: function() { return /* binding */ sudoSignals; },
-/* harmony export */   ay: function() { return /* binding */ commandLine; },
-/* harmony export */   h0: function() { return /* binding */ MAX_COLLECTED_BYTES; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+JK: function() { return /* binding */ sudoSignals; },
+ay: function() { return /* binding */ commandLine; },
+h0: function() { return /* binding */ MAX_COLLECTED_BYTES; }
+});
 /* unused harmony exports WRAPPERS, packShellWords, unpackShellWords, ENVIRONMENT, quote */
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
 const UNPACK = '_m=$1$2; shift 2; _s=; for _w; do _s=$_s$_w; done; eval "set -- $(printf %b "$_s")"; _c=$1; shift; exec 3>&1; ';
 const LIMIT_MEMORY = 'ulimit -S -v unlimited 2>/dev/null && ulimit -S -v 98304; ';
@@ -44836,18 +44229,18 @@ const commandLine = (command, { sudo, mark, kind, limitMs }) => {
 /***/ 52354:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BV: function() { return /* binding */ isSudoPasswordRejected; },
-/* harmony export */   Ke: function() { return /* binding */ rejectedPasswordFailure; },
-/* harmony export */   SL: function() { return /* binding */ sudoFailure; },
-/* harmony export */   _H: function() { return /* binding */ isDeniedBySudoers; },
-/* harmony export */   ek: function() { return /* binding */ isSudoPasswordRequired; },
-/* harmony export */   jh: function() { return /* binding */ explainSudo; },
-/* harmony export */   r3: function() { return /* binding */ stalledSudoFailure; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+BV: function() { return /* binding */ isSudoPasswordRejected; },
+Ke: function() { return /* binding */ rejectedPasswordFailure; },
+SL: function() { return /* binding */ sudoFailure; },
+_H: function() { return /* binding */ isDeniedBySudoers; },
+ek: function() { return /* binding */ isSudoPasswordRequired; },
+jh: function() { return /* binding */ explainSudo; },
+r3: function() { return /* binding */ stalledSudoFailure; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 
 
 
@@ -44925,11 +44318,11 @@ const sudoLines = (output) => {
 /***/ 91698:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ao: function() { return /* binding */ sudoLogWarning; },
-/* harmony export */   nv: function() { return /* binding */ parseRecordedStreams; },
-/* harmony export */   xv: function() { return /* binding */ FIND_RECORDED; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Ao: function() { return /* binding */ sudoLogWarning; },
+nv: function() { return /* binding */ parseRecordedStreams; },
+xv: function() { return /* binding */ FIND_RECORDED; }
+});
 const FIND_RECORDED = `recorded=; sudo=; up=$$
 for _ in 1 2 3 4; do
   { read -r pid name _ up _ <"/proc/$up/stat"; } 2>/dev/null || break
@@ -44958,15 +44351,15 @@ const sudoLogWarning = (members, user, recorded, hasPassword) => `${members.join
 /***/ 96451:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   m: function() { return /* binding */ authenticateToSudo; },
-/* harmony export */   o: function() { return /* binding */ createSudoLogins; }
-/* harmony export */ });
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
-/* harmony import */ var _frame_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55711);
-/* harmony import */ var _known_hosts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62979);
-/* harmony import */ var _shell_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49000);
-/* harmony import */ var _sudo_failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52354);
+__webpack_require__.d(__webpack_exports__, {
+m: function() { return /* binding */ authenticateToSudo; },
+o: function() { return /* binding */ createSudoLogins; }
+});
+var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+var _frame_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55711);
+var _known_hosts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62979);
+var _shell_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49000);
+var _sudo_failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52354);
 
 
 
@@ -45082,21 +44475,21 @@ const withBufferedOutput = (execution, stdout, stderr) => ({
 /***/ 30979:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C: function() { return /* binding */ servedSerial; },
-/* harmony export */   Eb: function() { return /* binding */ httpsStatus; },
-/* harmony export */   Hy: function() { return /* binding */ cachedTlsContext; },
-/* harmony export */   Vz: function() { return /* binding */ verifyServer; },
-/* harmony export */   wP: function() { return /* binding */ isInternalErrorAlert; }
-/* harmony export */ });
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(44708);
-/* harmony import */ var node_https__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_https__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41692);
-/* harmony import */ var node_tls__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _trust_anchors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(60439);
+__webpack_require__.d(__webpack_exports__, {
+C: function() { return /* binding */ servedSerial; },
+Eb: function() { return /* binding */ httpsStatus; },
+Hy: function() { return /* binding */ cachedTlsContext; },
+Vz: function() { return /* binding */ verifyServer; },
+wP: function() { return /* binding */ isInternalErrorAlert; }
+});
+var node_https__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(44708);
+var node_https__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_https__WEBPACK_IMPORTED_MODULE_0__);
+var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
+var node_tls__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41692);
+var node_tls__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_tls__WEBPACK_IMPORTED_MODULE_2__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _trust_anchors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(60439);
 
 
 
@@ -45213,11 +44606,11 @@ const isAlert = (error) => /SSL alert number \d+|tlsv1\d? alert/.test(error.mess
 /***/ 60439:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: function() { return /* binding */ withTrustAnchors; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+__webpack_require__.d(__webpack_exports__, {
+X: function() { return /* binding */ withTrustAnchors; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
@@ -45249,22 +44642,22 @@ const usableIntermediate = (pem) => {
 /***/ 63529:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AL: function() { return /* binding */ fieldReader; },
-/* harmony export */   Qb: function() { return /* binding */ hostKeyAlgorithms; },
-/* harmony export */   ax: function() { return /* binding */ fingerprintOf; },
-/* harmony export */   dF: function() { return /* binding */ describeCertificate; },
-/* harmony export */   dt: function() { return /* binding */ whySshCertificateUnusable; },
-/* harmony export */   e: function() { return /* binding */ readSshCertificate; },
-/* harmony export */   pU: function() { return /* binding */ parseSshCertificate; },
-/* harmony export */   tK: function() { return /* binding */ isCompleteKey; },
-/* harmony export */   yg: function() { return /* binding */ keyIdOf; },
-/* harmony export */   yz: function() { return /* binding */ encodeSshString; },
-/* harmony export */   zj: function() { return /* binding */ keyTypeOf; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+AL: function() { return /* binding */ fieldReader; },
+Qb: function() { return /* binding */ hostKeyAlgorithms; },
+ax: function() { return /* binding */ fingerprintOf; },
+dF: function() { return /* binding */ describeCertificate; },
+dt: function() { return /* binding */ whySshCertificateUnusable; },
+e: function() { return /* binding */ readSshCertificate; },
+pU: function() { return /* binding */ parseSshCertificate; },
+tK: function() { return /* binding */ isCompleteKey; },
+yg: function() { return /* binding */ keyIdOf; },
+yz: function() { return /* binding */ encodeSshString; },
+zj: function() { return /* binding */ keyTypeOf; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
 
 
 const encodeSshString = (data) => {
@@ -45417,13 +44810,13 @@ const describeCertificate = ({ id, principals, authority, validBefore, sourceAdd
 /***/ 36044:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   a: function() { return /* binding */ withCancellation; },
-/* harmony export */   p: function() { return /* binding */ withTranscript; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2343);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+a: function() { return /* binding */ withCancellation; },
+p: function() { return /* binding */ withTranscript; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2343);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
 
 
 
@@ -45511,18 +44904,18 @@ const stripControls = (line) => line.replace(/\p{Cc}/gu, ' ');
 /***/ 47170:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   K: function() { return /* binding */ processPrompt; },
-/* harmony export */   v: function() { return /* binding */ askYesOrNo; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_tty__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7066);
-/* harmony import */ var node_tty__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_tty__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27549);
-/* harmony import */ var _init_dialog_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67024);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
-/* harmony import */ var _wrap_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85215);
+__webpack_require__.d(__webpack_exports__, {
+K: function() { return /* binding */ processPrompt; },
+v: function() { return /* binding */ askYesOrNo; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_tty__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7066);
+var node_tty__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_tty__WEBPACK_IMPORTED_MODULE_1__);
+var _ci_port_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27549);
+var _init_dialog_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67024);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+var _wrap_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85215);
 
 
 
@@ -45569,17 +44962,17 @@ const askYesOrNo = async (prompt, question) => {
 /***/ 2343:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AA: function() { return /* binding */ mustHurry; },
-/* harmony export */   Eu: function() { return /* binding */ untilAborted; },
-/* harmony export */   _R: function() { return /* binding */ waitAtMost; },
-/* harmony export */   e$: function() { return /* binding */ describeAbort; },
-/* harmony export */   fF: function() { return /* binding */ rejectIfLate; },
-/* harmony export */   v7: function() { return /* binding */ pause; }
-/* harmony export */ });
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+AA: function() { return /* binding */ mustHurry; },
+Eu: function() { return /* binding */ untilAborted; },
+_R: function() { return /* binding */ waitAtMost; },
+e$: function() { return /* binding */ describeAbort; },
+fF: function() { return /* binding */ rejectIfLate; },
+v7: function() { return /* binding */ pause; }
+});
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+var _format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
 
 
 const pause = async (ms, signal) => {
@@ -45621,16 +45014,16 @@ const rejectIfLate = async (work, ms) => {
 /***/ 56622:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E9: function() { return /* binding */ parseDuration; },
-/* harmony export */   Ey: function() { return /* binding */ formatTimestamp; },
-/* harmony export */   NQ: function() { return /* binding */ fileTimestamp; },
-/* harmony export */   a3: function() { return /* binding */ formatDuration; },
-/* harmony export */   d9: function() { return /* binding */ formatByteProgress; },
-/* harmony export */   nV: function() { return /* binding */ formatAge; },
-/* harmony export */   qY: function() { return /* binding */ formatTimeOfDay; },
-/* harmony export */   y0: function() { return /* binding */ sumOfUnits; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+E9: function() { return /* binding */ parseDuration; },
+Ey: function() { return /* binding */ formatTimestamp; },
+NQ: function() { return /* binding */ fileTimestamp; },
+a3: function() { return /* binding */ formatDuration; },
+d9: function() { return /* binding */ formatByteProgress; },
+nV: function() { return /* binding */ formatAge; },
+qY: function() { return /* binding */ formatTimeOfDay; },
+y0: function() { return /* binding */ sumOfUnits; }
+});
 const formatByteProgress = (bytes, total) => total === undefined || total === 0
 	? formatMegabytes(bytes)
 	: `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
@@ -45680,12 +45073,12 @@ const formatAge = (ms) => {
 /***/ 9159:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dk: function() { return /* binding */ makeDownloadLogger; },
-/* harmony export */   Vw: function() { return /* binding */ Phases; },
-/* harmony export */   zm: function() { return /* binding */ makeActivityReporter; }
-/* harmony export */ });
-/* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+Dk: function() { return /* binding */ makeDownloadLogger; },
+Vw: function() { return /* binding */ Phases; },
+zm: function() { return /* binding */ makeActivityReporter; }
+});
+var _format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
 
 const EVERY_MS = 1000;
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = EVERY_MS } = {}) => {
@@ -45765,11 +45158,11 @@ const makeDownloadLogger = (fileName, write, now = Date.now) => {
 /***/ 99136:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   g: function() { return /* binding */ pollUntil; },
-/* harmony export */   j: function() { return /* binding */ pollEach; }
-/* harmony export */ });
-/* harmony import */ var _abort_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2343);
+__webpack_require__.d(__webpack_exports__, {
+g: function() { return /* binding */ pollUntil; },
+j: function() { return /* binding */ pollEach; }
+});
+var _abort_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2343);
 
 const pollUntil = async (observe, isDone, { timeoutMs, everyMs, signal, onWaiting }) => {
 	const end = performance.now() + timeoutMs;
@@ -45796,12 +45189,12 @@ const pollEach = (items, isDone, pollOptions) => {
 /***/ 85215:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: function() { return /* binding */ wrapperFor; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27549);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+f: function() { return /* binding */ wrapperFor; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _ci_port_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27549);
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 
 
 
@@ -45863,4 +45256,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6,9 +6,9 @@ exports.modules = {
 /***/ 68339:
 /***/ (function(__unused_webpack___webpack_module__, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Decompress: function() { return /* binding */ Decompress; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Decompress: function() { return /* binding */ Decompress; }
+});
 /* unused harmony exports ZstdErrorCode, decompress */
 // Some numerical data is initialized as -1 even when it doesn't need initialization to help the JIT infer types
 // aliases for shorter compressed code (most minifers don't do this)
@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

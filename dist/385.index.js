@@ -6,16 +6,16 @@ exports.modules = {
 /***/ 96794:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G: function() { return /* binding */ addCluster; },
-/* harmony export */   v: function() { return /* binding */ setClusterInput; }
-/* harmony export */ });
-/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
-/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90851);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62493);
-/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85541);
+__webpack_require__.d(__webpack_exports__, {
+G: function() { return /* binding */ addCluster; },
+v: function() { return /* binding */ setClusterInput; }
+});
+var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+var node_util__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_0__);
+var _etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90851);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62493);
+var _inputs_table_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85541);
 
 
 
@@ -131,19 +131,19 @@ const insertIntoFlowMap = (text, map, addition) => {
 /***/ 73649:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ck: function() { return /* binding */ isTaken; },
-/* harmony export */   Dn: function() { return /* binding */ isPlainFile; },
-/* harmony export */   Nr: function() { return /* binding */ firstUnused; },
-/* harmony export */   zn: function() { return /* binding */ writeNewFiles; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
+__webpack_require__.d(__webpack_exports__, {
+Ck: function() { return /* binding */ isTaken; },
+Dn: function() { return /* binding */ isPlainFile; },
+Nr: function() { return /* binding */ firstUnused; },
+zn: function() { return /* binding */ writeNewFiles; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
 
 
 
@@ -235,63 +235,34 @@ __webpack_require__.d(__webpack_exports__, {
   init: function() { return /* binding */ init; }
 });
 
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/report/redact.ts
 var redact = __webpack_require__(20649);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/wrap.ts
 var wrap = __webpack_require__(85215);
-// EXTERNAL MODULE: ./src/init/dialog.ts
 var init_dialog = __webpack_require__(67024);
-// EXTERNAL MODULE: ./src/init/files.ts
 var init_files = __webpack_require__(73649);
-// EXTERNAL MODULE: ./src/init/key-records.ts
 var key_records = __webpack_require__(37802);
-// EXTERNAL MODULE: ./src/init/log-in.ts
 var log_in = __webpack_require__(17538);
-// EXTERNAL MODULE: ./src/init/repository.ts
 var repository = __webpack_require__(46700);
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/git.ts
 var git = __webpack_require__(71243);
-// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
 var looks_secret = __webpack_require__(77190);
-// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
-// EXTERNAL MODULE: ./src/inputs/empty-items.ts
 var empty_items = __webpack_require__(75705);
-// EXTERNAL MODULE: ./src/inputs/list.ts
 var list = __webpack_require__(34233);
-// EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
 var read = __webpack_require__(74271);
-// EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
 var inputs_source = __webpack_require__(74540);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
-// EXTERNAL MODULE: ./src/ssh/private-key.ts
 var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/inputs/restore.ts
 var restore = __webpack_require__(3467);
 ;// CONCATENATED MODULE: ./src/init/backup-key.ts
 
@@ -353,7 +324,6 @@ const recipientOfFile = async (path, derive) => {
 	return recipient;
 };
 
-// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 7 modules
 var hosts_text = __webpack_require__(98102);
 ;// CONCATENATED MODULE: ./src/init/hosts-answer.ts
 
@@ -398,7 +368,6 @@ const detectServer = (root, actionRef, { host }) => {
 };
 const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirectory(root) : undefined) ?? GITHUB_DIRECTORY;
 
-// EXTERNAL MODULE: ./src/init/workflows.ts + 1 modules
 var workflows = __webpack_require__(4381);
 ;// CONCATENATED MODULE: ./src/init/workflow-questions.ts
 
@@ -786,9 +755,7 @@ const checkKeysDir = (directory, workflowPath) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 ;// CONCATENATED MODULE: ./src/ssh/new-key.ts
 
@@ -948,7 +915,6 @@ const protectDefaultBranch = (cluster) => postJson('rulesets', {
 	],
 });
 
-// EXTERNAL MODULE: ./src/init/ssh-copy-id.ts
 var ssh_copy_id = __webpack_require__(20696);
 ;// CONCATENATED MODULE: ./src/init/setup-steps.ts
 
@@ -1177,43 +1143,24 @@ const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, input
 	];
 };
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
 var found_start = __webpack_require__(59164);
-// EXTERNAL MODULE: ./src/host/facts.ts
 var facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/inputs/parse-release.ts
 var parse_release = __webpack_require__(88982);
-// EXTERNAL MODULE: ./src/message.ts
 var src_message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/pki/new-ca.ts
 var new_ca = __webpack_require__(9731);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
-// EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
 var for_changes = __webpack_require__(38470);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 ;// CONCATENATED MODULE: ./src/init/aliases.ts
 
@@ -1237,27 +1184,16 @@ const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
 var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags_flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
 var settings_redact = __webpack_require__(79277);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
 var read_unit = __webpack_require__(39876);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit_unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
 var pki_certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/init/describe.ts
 
@@ -1721,22 +1657,22 @@ const firstRunLines = ({ isNewCluster, plan }) => {
 /***/ 37802:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   En: function() { return /* binding */ CLI_CREDENTIALS; },
-/* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
-/* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
-/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
-/* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
-/* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
+__webpack_require__.d(__webpack_exports__, {
+En: function() { return /* binding */ CLI_CREDENTIALS; },
+Ic: function() { return /* binding */ writeKeyRecord; },
+N0: function() { return /* binding */ keyRecordsDirectory; },
+QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
+_Q: function() { return /* binding */ KEY_FILE_NAMES; },
+hh: function() { return /* binding */ RECORDED_INPUTS; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
+var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
 
 
 
@@ -1800,20 +1736,20 @@ const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, prin
 /***/ 17538:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M: function() { return /* binding */ knownHostsFor; },
-/* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
-/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
-/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
-/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
+__webpack_require__.d(__webpack_exports__, {
+M: function() { return /* binding */ knownHostsFor; },
+g: function() { return /* binding */ logInConfirmingHostKeys; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
+var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
+var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
+var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
+var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
+var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
+var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
+var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
 
 
 
@@ -1929,32 +1865,32 @@ const knownHostsFor = (targets, knownHosts) => {
 /***/ 46700:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ce: function() { return /* binding */ clusterNamesIn; },
-/* harmony export */   OC: function() { return /* binding */ readRemotes; },
-/* harmony export */   UL: function() { return /* binding */ checkNewName; },
-/* harmony export */   Xg: function() { return /* binding */ readConfig; },
-/* harmony export */   fX: function() { return /* binding */ manualPageUrl; },
-/* harmony export */   gF: function() { return /* binding */ repositoryFiles; },
-/* harmony export */   jE: function() { return /* binding */ defaultConfigPath; },
-/* harmony export */   jo: function() { return /* binding */ existingClusters; },
-/* harmony export */   qM: function() { return /* binding */ inheritedInputs; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20532);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
-/* harmony import */ var _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62493);
-/* harmony import */ var _inputs_mirror_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95754);
-/* harmony import */ var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(13718);
-/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74540);
-/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85541);
-/* harmony import */ var _add_cluster_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(96794);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(73649);
-/* harmony import */ var _workflows_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(4381);
+__webpack_require__.d(__webpack_exports__, {
+Ce: function() { return /* binding */ clusterNamesIn; },
+OC: function() { return /* binding */ readRemotes; },
+UL: function() { return /* binding */ checkNewName; },
+Xg: function() { return /* binding */ readConfig; },
+fX: function() { return /* binding */ manualPageUrl; },
+gF: function() { return /* binding */ repositoryFiles; },
+jE: function() { return /* binding */ defaultConfigPath; },
+jo: function() { return /* binding */ existingClusters; },
+qM: function() { return /* binding */ inheritedInputs; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20532);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
+var _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62493);
+var _inputs_mirror_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95754);
+var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(13718);
+var _inputs_source_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74540);
+var _inputs_table_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85541);
+var _add_cluster_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(96794);
+var _files_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(73649);
+var _workflows_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(4381);
 
 
 
@@ -2099,10 +2035,10 @@ const repositoryFiles = (request, inputs) => {
 /***/ 20696:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ sshCopyId; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+__webpack_require__.d(__webpack_exports__, {
+R: function() { return /* binding */ sshCopyId; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const sshOptionPath = (path) => {
 	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
@@ -2141,17 +2077,11 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: renderWorkflows
 
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/etcd/settings/yaml.ts
 var yaml = __webpack_require__(90851);
-// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
-// EXTERNAL MODULE: ./src/inputs/mirror.ts
 var mirror = __webpack_require__(95754);
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
 
@@ -2520,15 +2450,15 @@ const workflowFiles = (request, inputs) => {
 /***/ 9731:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   x: function() { return /* binding */ createCa; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _authority_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3133);
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+__webpack_require__.d(__webpack_exports__, {
+x: function() { return /* binding */ createCa; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var _authority_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3133);
+var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+var _issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
 
 
 
@@ -2556,18 +2486,18 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 /***/ 1620:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   recordBootstrap: function() { return /* binding */ recordBootstrap; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58500);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71243);
-/* harmony import */ var _init_add_cluster_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96794);
-/* harmony import */ var _init_files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
-/* harmony import */ var _init_repository_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46700);
+__webpack_require__.d(__webpack_exports__, {
+recordBootstrap: function() { return /* binding */ recordBootstrap; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58500);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_1__);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _git_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71243);
+var _init_add_cluster_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96794);
+var _init_files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
+var _init_repository_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46700);
 
 
 
@@ -2624,4 +2554,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6,21 +6,21 @@ exports.modules = {
 /***/ 64483:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LH: function() { return /* binding */ withRetries; },
-/* harmony export */   Nd: function() { return /* binding */ openApi; },
-/* harmony export */   cU: function() { return /* binding */ explainApiError; },
-/* harmony export */   qi: function() { return /* binding */ unlessDenied; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+LH: function() { return /* binding */ withRetries; },
+Nd: function() { return /* binding */ openApi; },
+cU: function() { return /* binding */ explainApiError; },
+qi: function() { return /* binding */ unlessDenied; }
+});
 /* unused harmony export ApiFailure */
-/* harmony import */ var node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38321);
-/* harmony import */ var node_stream_consumers__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _actions_http_client__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44942);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _runner_proxy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5558);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+var node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38321);
+var node_stream_consumers__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__);
+var _actions_http_client__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(44942);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _runner_proxy_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5558);
+var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
 
 
 
@@ -196,13 +196,9 @@ __webpack_require__.d(__webpack_exports__, {
   findApproval: function() { return /* binding */ findApproval; }
 });
 
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/forge/api.ts
 var forge_api = __webpack_require__(64483);
-// EXTERNAL MODULE: ./src/forge/repository.ts
 var forge_repository = __webpack_require__(32983);
 ;// CONCATENATED MODULE: ./src/forge/branch.ts
 
@@ -230,9 +226,7 @@ const protectionWarning = async ({ api, path }, { base, number }, { branch, isPu
 	return `The server does not report who last pushed to pull request #${number}, so the reviewer may have approved their own change. ${advice}`;
 };
 
-// EXTERNAL MODULE: ./src/forge/plan-comment.ts
 var plan_comment = __webpack_require__(94036);
-// EXTERNAL MODULE: ./src/forge/reviews.ts + 1 modules
 var reviews = __webpack_require__(86011);
 ;// CONCATENATED MODULE: ./src/forge/approval.ts
 
@@ -369,7 +363,6 @@ __webpack_require__.d(__webpack_exports__, {
   notify: function() { return /* binding */ notify; }
 });
 
-// EXTERNAL MODULE: ./src/forge/repository.ts
 var forge_repository = __webpack_require__(32983);
 ;// CONCATENATED MODULE: ./src/forge/alert-issue.ts
 
@@ -450,11 +443,8 @@ const report = async ({ subject, problem, coverage }, issue, repository, { ci, e
 	ci.info(`The issue already reports this: ${issue.html_url}`);
 };
 
-// EXTERNAL MODULE: ./src/forge/api.ts
 var api = __webpack_require__(64483);
-// EXTERNAL MODULE: ./src/forge/plan-comment.ts
 var plan_comment = __webpack_require__(94036);
-// EXTERNAL MODULE: ./src/forge/reviews.ts + 1 modules
 var reviews = __webpack_require__(86011);
 ;// CONCATENATED MODULE: ./src/forge/notify.ts
 // Posts the plan comment, or opens and closes the alert issue. The post step bundles this file too.
@@ -515,13 +505,13 @@ const updateComment = async (notification, access) => {
 /***/ 94036:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bk: function() { return /* binding */ parsePlanMarker; },
-/* harmony export */   YH: function() { return /* binding */ planMarker; },
-/* harmony export */   iv: function() { return /* binding */ findPlanComment; },
-/* harmony export */   k3: function() { return /* binding */ hasPlan; }
-/* harmony export */ });
-/* harmony import */ var _repository_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32983);
+__webpack_require__.d(__webpack_exports__, {
+Bk: function() { return /* binding */ parsePlanMarker; },
+YH: function() { return /* binding */ planMarker; },
+iv: function() { return /* binding */ findPlanComment; },
+k3: function() { return /* binding */ hasPlan; }
+});
+var _repository_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32983);
 
 const planMarker = (subject, { commit, digest }) => `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_0__/* .markerOf */ .we)(subject)} ${commit} ${digest} -->`;
 const parsePlanMarker = (body) => {
@@ -540,21 +530,21 @@ const findPlanComment = async (repository, pull, subjects) => {
 /***/ 32983:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Iq: function() { return /* binding */ ownPosts; },
-/* harmony export */   My: function() { return /* binding */ pullRequestOfEvent; },
-/* harmony export */   O0: function() { return /* binding */ encodePath; },
-/* harmony export */   Vp: function() { return /* binding */ runUrl; },
-/* harmony export */   h_: function() { return /* binding */ openRepository; },
-/* harmony export */   j_: function() { return /* binding */ readEvent; },
-/* harmony export */   q_: function() { return /* binding */ requireVariable; },
-/* harmony export */   we: function() { return /* binding */ markerOf; }
-/* harmony export */ });
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5629);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64483);
+__webpack_require__.d(__webpack_exports__, {
+Iq: function() { return /* binding */ ownPosts; },
+My: function() { return /* binding */ pullRequestOfEvent; },
+O0: function() { return /* binding */ encodePath; },
+Vp: function() { return /* binding */ runUrl; },
+h_: function() { return /* binding */ openRepository; },
+j_: function() { return /* binding */ readEvent; },
+q_: function() { return /* binding */ requireVariable; },
+we: function() { return /* binding */ markerOf; }
+});
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
+var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
+var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5629);
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+var _api_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64483);
 
 
 
@@ -610,11 +600,8 @@ __webpack_require__.d(__webpack_exports__, {
   Q: function() { return /* binding */ isCommentApproved; }
 });
 
-// EXTERNAL MODULE: ./src/forge/plan-comment.ts
 var plan_comment = __webpack_require__(94036);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/forge/api.ts
 var api = __webpack_require__(64483);
 ;// CONCATENATED MODULE: ./src/forge/pushes.ts
 
@@ -700,9 +687,9 @@ const canWrite = async ({ api, path }, login, review) => {
 /***/ 57128:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ ProxyAgent; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+k: function() { return /* binding */ ProxyAgent; }
+});
 class ProxyAgent {
 	constructor() {
 		throw new Error('undici is not in this bundle');
@@ -714,4 +701,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12,29 +12,17 @@ __webpack_require__.d(__webpack_exports__, {
   replayFile: function() { return /* binding */ replayFile; }
 });
 
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
 var source = __webpack_require__(74540);
-// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/record.ts
 var record = __webpack_require__(75406);
-// EXTERNAL MODULE: ./src/plan/steps/approval.ts
 var approval = __webpack_require__(13192);
-// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var steps_deletions = __webpack_require__(5516);
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var steps_digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
 var host_notices = __webpack_require__(50479);
-// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
 var publish = __webpack_require__(59834);
 ;// CONCATENATED MODULE: ./src/report/compare-plans.ts
 
@@ -85,13 +73,9 @@ const withoutWording = (value) => {
 };
 const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringify(value));
 
-// EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/outlook.ts
 var outlook = __webpack_require__(3573);
-// EXTERNAL MODULE: ./src/report/recorded.ts + 1 modules
 var report_recorded = __webpack_require__(48227);
 ;// CONCATENATED MODULE: ./src/report/replay.ts
 
@@ -176,7 +160,6 @@ const parseReport = (text) => {
 };
 const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)';
 
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/replay.ts
 
@@ -234,37 +217,21 @@ __webpack_require__.d(__webpack_exports__, {
   showDeployPlan: function() { return /* binding */ showDeployPlan; }
 });
 
-// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
 var why_it_failed = __webpack_require__(67443);
-// EXTERNAL MODULE: ./src/run/observation.ts
 var observation = __webpack_require__(14975);
-// EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
-// EXTERNAL MODULE: ./src/apply/context.ts
 var context = __webpack_require__(98655);
-// EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/run/load-executors.ts
 var load_executors = __webpack_require__(27690);
-// EXTERNAL MODULE: ./src/run/deploy/credentials.ts
 var credentials = __webpack_require__(82759);
 ;// CONCATENATED MODULE: ./src/run/deploy/requirements.ts
 
@@ -354,11 +321,8 @@ const createLoopGuard = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
 
@@ -384,23 +348,14 @@ const retryWhileBlocked = async (first, isBlocked, again) => {
 };
 const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
 
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/run/backup/snapshots.ts
 var snapshots = __webpack_require__(38941);
-// EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
-// EXTERNAL MODULE: ./src/observe/observe.ts + 8 modules
 var observe = __webpack_require__(77106);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/warnings/known-changes.ts + 1 modules
 var known_changes = __webpack_require__(7726);
 ;// CONCATENATED MODULE: ./src/run/deploy/authentication-status.ts
 
@@ -423,15 +378,10 @@ const withAuthenticationStatus = async ({ desired }, sites, observed, draft) => 
 		: { ...observed, upgrade: { ...observed.upgrade, authentication } };
 };
 
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
 var steps = __webpack_require__(14780);
 ;// CONCATENATED MODULE: ./src/run/deploy/connected-clients.ts
 
@@ -466,11 +416,8 @@ const describeClients = ({ addresses, programs }, members) => {
 	return [...others, ...localClients].join(', ') || 'only members';
 };
 
-// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
 var decide = __webpack_require__(32384);
-// EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
-// EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/first-stage.ts
 
@@ -497,21 +444,13 @@ const withApprovedMembers = (run, proposal) => {
 };
 const isReady = (choice) => choice.planned.plan.kind === 'ready';
 
-// EXTERNAL MODULE: ./src/run/deploy/upgrade-evidence.ts
 var upgrade_evidence = __webpack_require__(89183);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
-// EXTERNAL MODULE: ./src/host/connections.ts
 var connections = __webpack_require__(29403);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/observe/query.ts
 var query = __webpack_require__(79096);
-// EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/run/deploy/verify-tls.ts
 
@@ -739,15 +678,15 @@ const planOrFinishDeploy = async (planning, begin) => {
 /***/ 39998:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   lostQuorumAdvice: function() { return /* binding */ lostQuorumAdvice; }
-/* harmony export */ });
-/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77106);
-/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39679);
-/* harmony import */ var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(44969);
+__webpack_require__.d(__webpack_exports__, {
+lostQuorumAdvice: function() { return /* binding */ lostQuorumAdvice; }
+});
+var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77106);
+var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39679);
+var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(44969);
 
 
 
@@ -787,4 +726,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

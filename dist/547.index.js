@@ -6,9 +6,9 @@ exports.modules = {
 /***/ 89710:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ memoize; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ memoize; }
+});
 const memoize = (compute) => {
 	const cache = new Map();
 	return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key);
@@ -20,19 +20,19 @@ const memoize = (compute) => {
 /***/ 73649:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ck: function() { return /* binding */ isTaken; },
-/* harmony export */   Dn: function() { return /* binding */ isPlainFile; },
-/* harmony export */   Nr: function() { return /* binding */ firstUnused; },
-/* harmony export */   zn: function() { return /* binding */ writeNewFiles; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
+__webpack_require__.d(__webpack_exports__, {
+Ck: function() { return /* binding */ isTaken; },
+Dn: function() { return /* binding */ isPlainFile; },
+Nr: function() { return /* binding */ firstUnused; },
+zn: function() { return /* binding */ writeNewFiles; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
 
 
 
@@ -118,22 +118,22 @@ const writeNewFiles = (files, changed) => {
 /***/ 37802:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   En: function() { return /* binding */ CLI_CREDENTIALS; },
-/* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
-/* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
-/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
-/* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
-/* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
+__webpack_require__.d(__webpack_exports__, {
+En: function() { return /* binding */ CLI_CREDENTIALS; },
+Ic: function() { return /* binding */ writeKeyRecord; },
+N0: function() { return /* binding */ keyRecordsDirectory; },
+QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
+_Q: function() { return /* binding */ KEY_FILE_NAMES; },
+hh: function() { return /* binding */ RECORDED_INPUTS; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
+var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
 
 
 
@@ -197,20 +197,20 @@ const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, prin
 /***/ 17538:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M: function() { return /* binding */ knownHostsFor; },
-/* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
-/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
-/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
-/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
+__webpack_require__.d(__webpack_exports__, {
+M: function() { return /* binding */ knownHostsFor; },
+g: function() { return /* binding */ logInConfirmingHostKeys; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
+var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
+var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
+var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
+var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
+var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
+var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
+var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
 
 
 
@@ -326,10 +326,10 @@ const knownHostsFor = (targets, knownHosts) => {
 /***/ 20696:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ sshCopyId; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+__webpack_require__.d(__webpack_exports__, {
+R: function() { return /* binding */ sshCopyId; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const sshOptionPath = (path) => {
 	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
@@ -353,15 +353,15 @@ const sshCopyId = (copy) => {
 /***/ 5654:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   W: function() { return /* binding */ queryClusterId; },
-/* harmony export */   m: function() { return /* binding */ readClusterId; }
-/* harmony export */ });
-/* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
-/* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
-/* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
+__webpack_require__.d(__webpack_exports__, {
+W: function() { return /* binding */ queryClusterId; },
+m: function() { return /* binding */ readClusterId; }
+});
+var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
+var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _query_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79096);
+var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
 
 
 
@@ -387,15 +387,15 @@ const readClusterId = async (site, { clientUrl }) => {
 /***/ 45464:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LA: function() { return /* binding */ withChecksumChanges; },
-/* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
-/* harmony export */   s8: function() { return /* binding */ isLayoutKnown; },
-/* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
-/* harmony export */ });
-/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
+__webpack_require__.d(__webpack_exports__, {
+LA: function() { return /* binding */ withChecksumChanges; },
+NF: function() { return /* binding */ withAdoptedFacts; },
+s8: function() { return /* binding */ isLayoutKnown; },
+uh: function() { return /* binding */ withDiscoveredFacts; }
+});
+var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
 
 
 
@@ -458,35 +458,20 @@ __webpack_require__.d(__webpack_exports__, {
   performOnConfiguredCluster: function() { return /* binding */ performOnConfiguredCluster; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
 var operations = __webpack_require__(20665);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var cluster_operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/message.ts
 var src_message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/retention.ts
 var retention = __webpack_require__(51789);
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
 var overview = __webpack_require__(48277);
-// EXTERNAL MODULE: ./src/run/ending/state-of-run.ts
 var state_of_run = __webpack_require__(32120);
-// EXTERNAL MODULE: ./src/run/lazy.ts
 var lazy = __webpack_require__(33543);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/approval.ts
 
@@ -629,7 +614,6 @@ const logWithoutRepeats = (ci) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 1 modules
 var found_inputs = __webpack_require__(35993);
 ;// CONCATENATED MODULE: ./src/terminal/configured-run.ts
 
@@ -661,11 +645,8 @@ __webpack_require__.d(__webpack_exports__, {
   etcdctlCommand: function() { return /* binding */ etcdctlCommand; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/etcd/api/etcdctl-call.ts
 
@@ -709,23 +690,14 @@ const suggestCommandWithDashes = (args) => {
 	return (0,advised_command/* shell */.vf) `etcd-deploy etcdctl ${[...args.slice(0, at), '--', ...args.slice(at)]}`;
 };
 
-// EXTERNAL MODULE: ./src/health/rules/serving.ts
 var serving = __webpack_require__(62806);
-// EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/observe/query.ts
 var query = __webpack_require__(79096);
-// EXTERNAL MODULE: ./src/observe/cluster-id.ts
 var cluster_id = __webpack_require__(5654);
-// EXTERNAL MODULE: ./src/run/locate/for-queries.ts
 var for_queries = __webpack_require__(90254);
-// EXTERNAL MODULE: ./src/run/locate/search.ts
 var search = __webpack_require__(47434);
-// EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var sessions = __webpack_require__(62853);
 ;// CONCATENATED MODULE: ./src/run/etcdctl.ts
 
@@ -804,7 +776,6 @@ const requireExpectedCluster = async ({ desired }, etcdctl, endpoints) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/terminal/subcommand.ts
 var subcommand = __webpack_require__(10065);
 ;// CONCATENATED MODULE: ./src/terminal/etcdctl.ts
 
@@ -822,30 +793,30 @@ const etcdctlCommand = (commandLine) => (0,subcommand/* runSubcommand */.v)(comm
 /***/ 38570:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   W: function() { return /* binding */ findKeys; },
-/* harmony export */   findLoginForInit: function() { return /* binding */ findLoginForInit; }
-/* harmony export */ });
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
-/* harmony import */ var _init_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73649);
-/* harmony import */ var _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37802);
-/* harmony import */ var _inputs_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34233);
-/* harmony import */ var _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49329);
-/* harmony import */ var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13718);
-/* harmony import */ var _inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94165);
-/* harmony import */ var _inputs_secrets_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(73332);
-/* harmony import */ var _inputs_ssh_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(18043);
-/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85541);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39039);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63907);
-/* harmony import */ var _identities_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(37924);
-/* harmony import */ var _saved_keys_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(37956);
-/* harmony import */ var _ssh_config_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(14345);
-/* harmony import */ var _ssh_route_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(61118);
+__webpack_require__.d(__webpack_exports__, {
+W: function() { return /* binding */ findKeys; },
+findLoginForInit: function() { return /* binding */ findLoginForInit; }
+});
+var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+var _init_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73649);
+var _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37802);
+var _inputs_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34233);
+var _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49329);
+var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13718);
+var _inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94165);
+var _inputs_secrets_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(73332);
+var _inputs_ssh_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(18043);
+var _inputs_table_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85541);
+var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39039);
+var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62979);
+var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63907);
+var _identities_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(37924);
+var _saved_keys_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(37956);
+var _ssh_config_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(14345);
+var _ssh_route_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(61118);
 
 
 
@@ -1091,15 +1062,10 @@ __webpack_require__.d(__webpack_exports__, {
   readWithFoundKeys: function() { return /* binding */ readWithFoundKeys; }
 });
 
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/init/key-records.ts
 var key_records = __webpack_require__(37802);
-// EXTERNAL MODULE: ./src/inputs/ssh.ts
 var ssh = __webpack_require__(18043);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
-// EXTERNAL MODULE: ./src/terminal/identities.ts
 var identities = __webpack_require__(37924);
 ;// CONCATENATED MODULE: ./src/terminal/default-keys.ts
 
@@ -1128,9 +1094,7 @@ const findDefaultKeys = async (source, context) => {
 	return { ...noKeys, keyring: keysToOffer, logLine: `Using SSH keys from ${locations.join(', ')}.` };
 };
 
-// EXTERNAL MODULE: ./src/terminal/find-keys.ts
 var find_keys = __webpack_require__(38570);
-// EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/found-inputs.ts
 
@@ -1183,39 +1147,22 @@ __webpack_require__.d(__webpack_exports__, {
   withTerminalHooks: function() { return /* binding */ withTerminalHooks; }
 });
 
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/init/files.ts
 var files = __webpack_require__(73649);
-// EXTERNAL MODULE: ./src/init/key-records.ts
 var key_records = __webpack_require__(37802);
-// EXTERNAL MODULE: ./src/init/ssh-copy-id.ts
 var ssh_copy_id = __webpack_require__(20696);
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
 var chosen_cluster = __webpack_require__(81476);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var sessions = __webpack_require__(62853);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
-// EXTERNAL MODULE: ./src/ssh/session.ts + 6 modules
 var ssh_session = __webpack_require__(2673);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/terminal/identities.ts
 var terminal_identities = __webpack_require__(37924);
-// EXTERNAL MODULE: ./src/terminal/saved-keys.ts
 var saved_keys = __webpack_require__(37956);
 ;// CONCATENATED MODULE: ./src/terminal/workflow-key.ts
 
@@ -1386,20 +1333,20 @@ const withTerminalHooks = async (job, work) => {
 /***/ 37924:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   QD: function() { return /* binding */ readFileIfExists; },
-/* harmony export */   dC: function() { return /* binding */ makeIdentityFinder; },
-/* harmony export */   xX: function() { return /* binding */ askPassphraseOf; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89710);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74540);
-/* harmony import */ var _ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63263);
-/* harmony import */ var _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23103);
-/* harmony import */ var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63907);
-/* harmony import */ var _ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63529);
-/* harmony import */ var _ssh_config_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14345);
+__webpack_require__.d(__webpack_exports__, {
+QD: function() { return /* binding */ readFileIfExists; },
+dC: function() { return /* binding */ makeIdentityFinder; },
+xX: function() { return /* binding */ askPassphraseOf; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89710);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _inputs_source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74540);
+var _ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63263);
+var _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23103);
+var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63907);
+var _ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63529);
+var _ssh_config_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14345);
 
 
 
@@ -1616,15 +1563,10 @@ __webpack_require__.d(__webpack_exports__, {
   logsCommand: function() { return /* binding */ logsCommand; }
 });
 
-// EXTERNAL MODULE: external "node:events"
 var external_node_events_ = __webpack_require__(78474);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
 var parse = __webpack_require__(13718);
-// EXTERNAL MODULE: ./src/inputs/restore-from.ts
 var restore_from = __webpack_require__(34676);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 ;// CONCATENATED MODULE: ./src/inputs/log-options.ts
 
@@ -1666,17 +1608,11 @@ const readLogOptions = (flags, now) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
 var found_start = __webpack_require__(59164);
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: external "node:stream"
 var external_node_stream_ = __webpack_require__(57075);
-// EXTERNAL MODULE: ./src/host/run-script.ts
 var run_script = __webpack_require__(15687);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/journal.ts
 
@@ -1721,15 +1657,10 @@ const streamJournal = async function* (session, serviceName, { since = 0, lines,
 		throw (0,run_script/* commandFailure */._I)(session, 'cannot read the journal', { ...result, stderr: errors });
 };
 
-// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
-// EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/run/first-connection.ts
 var first_connection = __webpack_require__(96192);
-// EXTERNAL MODULE: ./src/run/locate/search.ts
 var search = __webpack_require__(47434);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var run_sessions = __webpack_require__(62853);
 ;// CONCATENATED MODULE: ./src/run/logs/merge.ts
 
@@ -1889,9 +1820,7 @@ const incompleteLogFailure = (members) => new src_failure/* Failure */.HR({
 	next: 'see the warnings above for the cause, or select the other members with --member',
 });
 
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/terminal/subcommand.ts
 var subcommand = __webpack_require__(10065);
 ;// CONCATENATED MODULE: ./src/terminal/logs.ts
 
@@ -1918,24 +1847,24 @@ const logsCommand = (commandLine) => {
 /***/ 37956:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Sy: function() { return /* binding */ readSaved; },
-/* harmony export */   Vo: function() { return /* binding */ savedPathsOf; },
-/* harmony export */   bX: function() { return /* binding */ isKeyOf; },
-/* harmony export */   tu: function() { return /* binding */ findKeyRecords; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _init_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73649);
-/* harmony import */ var _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37802);
-/* harmony import */ var _inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(94165);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39039);
-/* harmony import */ var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3455);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14839);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48992);
-/* harmony import */ var _identities_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37924);
+__webpack_require__.d(__webpack_exports__, {
+Sy: function() { return /* binding */ readSaved; },
+Vo: function() { return /* binding */ savedPathsOf; },
+bX: function() { return /* binding */ isKeyOf; },
+tu: function() { return /* binding */ findKeyRecords; }
+});
+var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+var _init_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73649);
+var _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37802);
+var _inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(94165);
+var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39039);
+var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3455);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14839);
+var _text_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48992);
+var _identities_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37924);
 
 
 
@@ -2019,24 +1948,24 @@ const isKeyOf = (certificates, text) => {
 /***/ 14345:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   JH: function() { return /* binding */ sshSettingsFor; },
-/* harmony export */   QR: function() { return /* binding */ SSH_CONFIG; },
-/* harmony export */   tQ: function() { return /* binding */ withTilde; }
-/* harmony export */ });
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
-/* harmony import */ var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_2__);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48161);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
-/* harmony import */ var _init_key_records_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37802);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(39039);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
+__webpack_require__.d(__webpack_exports__, {
+JH: function() { return /* binding */ sshSettingsFor; },
+QR: function() { return /* binding */ SSH_CONFIG; },
+tQ: function() { return /* binding */ withTilde; }
+});
+var node_child_process__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31421);
+var node_child_process__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_child_process__WEBPACK_IMPORTED_MODULE_0__);
+var node_crypto__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_1__);
+var node_fs__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73024);
+var node_fs__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_2__);
+var node_os__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48161);
+var node_os__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_3__);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81367);
+var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
+var _init_key_records_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(37802);
+var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(39039);
+var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
 
 
 
@@ -2183,18 +2112,18 @@ const withTilde = (path, env) => {
 /***/ 61118:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   findRoute: function() { return /* binding */ findRoute; },
-/* harmony export */   t: function() { return /* binding */ hostKeyLines; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _init_log_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17538);
-/* harmony import */ var _inputs_list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
-/* harmony import */ var _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49329);
-/* harmony import */ var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13718);
-/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85541);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_config_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14345);
+__webpack_require__.d(__webpack_exports__, {
+findRoute: function() { return /* binding */ findRoute; },
+t: function() { return /* binding */ hostKeyLines; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _init_log_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(17538);
+var _inputs_list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
+var _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49329);
+var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13718);
+var _inputs_table_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(85541);
+var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(62979);
+var _ssh_config_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14345);
 
 
 
@@ -2324,24 +2253,24 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 /***/ 10065:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   v: function() { return /* binding */ runSubcommand; }
-/* harmony export */ });
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
-/* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _ci_open_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49425);
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27549);
-/* harmony import */ var _inputs_read_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74271);
-/* harmony import */ var _inputs_secrets_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73332);
-/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74540);
-/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85541);
-/* harmony import */ var _run_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58830);
-/* harmony import */ var _report_error_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96216);
-/* harmony import */ var _report_redact_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(20649);
-/* harmony import */ var _run_pull_request_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11222);
-/* harmony import */ var _run_run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(2343);
-/* harmony import */ var _found_inputs_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35993);
+__webpack_require__.d(__webpack_exports__, {
+v: function() { return /* binding */ runSubcommand; }
+});
+var node_os__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48161);
+var node_os__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_0__);
+var _ci_open_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49425);
+var _ci_port_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27549);
+var _inputs_read_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74271);
+var _inputs_secrets_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73332);
+var _inputs_source_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74540);
+var _inputs_table_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(85541);
+var _run_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(58830);
+var _report_error_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96216);
+var _report_redact_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(20649);
+var _run_pull_request_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(11222);
+var _run_run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
+var _time_abort_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(2343);
+var _found_inputs_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35993);
 
 
 
@@ -2438,4 +2367,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

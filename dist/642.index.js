@@ -91,10 +91,10 @@ var __nested_webpack_exports__ = {};
 // This entry need to be wrapped in an IIFE because it need to be isolated against other modules in the chunk.
 (() => {
 __nested_webpack_require_18035__.r(__nested_webpack_exports__);
-/* harmony export */ __nested_webpack_require_18035__.d(__nested_webpack_exports__, {
-/* harmony export */   XzReadableStream: () => (/* binding */ XzReadableStream)
-/* harmony export */ });
-/* harmony import */ var _dist_native_xz_decompress_wasm__WEBPACK_IMPORTED_MODULE_0__ = __nested_webpack_require_18035__(1);
+__nested_webpack_require_18035__.d(__nested_webpack_exports__, {
+XzReadableStream: () => (/* binding */ XzReadableStream)
+});
+var _dist_native_xz_decompress_wasm__WEBPACK_IMPORTED_MODULE_0__ = __nested_webpack_require_18035__(1);
 
 
 const ReadableStream = globalThis.ReadableStream
@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

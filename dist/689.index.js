@@ -1375,7 +1375,6 @@ const sha512_256 = /* @__PURE__ */ (/* unused pure expression or super */ null &
 const sha512_224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (sha512Wrap(
 /* @__PURE__ */ _createHasher(() => new _SHA512_224(), /* @__PURE__ */ oidNist(0x05)), T224_IV)));
 
-// EXTERNAL MODULE: ./node_modules/@scure/base/index.js
 var base = __webpack_require__(64929);
 ;// CONCATENATED MODULE: ./node_modules/@noble/hashes/scrypt.js
 
@@ -12525,4 +12524,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

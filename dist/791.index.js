@@ -6,10 +6,10 @@ exports.modules = {
 /***/ 1907:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ isRestoredFrom; },
-/* harmony export */   O: function() { return /* binding */ firstDestroyedMember; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$: function() { return /* binding */ isRestoredFrom; },
+O: function() { return /* binding */ firstDestroyedMember; }
+});
 const isRestoredFrom = (hosts, clusterId, oldClusterId) => hosts.some(({ restored }) => restored?.clusterId === clusterId && restored.oldClusterId === oldClusterId);
 const firstDestroyedMember = (hosts) => hosts.find(({ destroyed }) => destroyed)?.destroyed;
 
@@ -19,10 +19,10 @@ const firstDestroyedMember = (hosts) => hosts.find(({ destroyed }) => destroyed)
 /***/ 39606:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ firstStartPaths; }
-/* harmony export */ });
-/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+__webpack_require__.d(__webpack_exports__, {
+R: function() { return /* binding */ firstStartPaths; }
+});
+var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 
 const firstStartPaths = (layout, unitDir) => ({
 	dropIn: `${(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.conf`,
@@ -35,9 +35,9 @@ const firstStartPaths = (layout, unitDir) => ({
 /***/ 14652:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ MAX_V2_NAMES; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+R: function() { return /* binding */ MAX_V2_NAMES; }
+});
 const MAX_V2_NAMES = 10;
 
 
@@ -46,15 +46,15 @@ const MAX_V2_NAMES = 10;
 /***/ 66365:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A2: function() { return /* binding */ dropsAppliedEntries; },
-/* harmony export */   JD: function() { return /* binding */ missingCommitRecord; },
-/* harmony export */   _b: function() { return /* binding */ appliedIndex; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
-/* harmony import */ var _api_protobuf_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43978);
-/* harmony import */ var _database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56555);
-/* harmony import */ var _wal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47348);
+__webpack_require__.d(__webpack_exports__, {
+A2: function() { return /* binding */ dropsAppliedEntries; },
+JD: function() { return /* binding */ missingCommitRecord; },
+_b: function() { return /* binding */ appliedIndex; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+var _api_protobuf_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43978);
+var _database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56555);
+var _wal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47348);
 
 
 
@@ -103,18 +103,18 @@ const crc32c = (before, data) => {
 /***/ 28895:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B8: function() { return /* binding */ servesV2; },
-/* harmony export */   Du: function() { return /* binding */ ENABLE_V2; },
-/* harmony export */   MD: function() { return /* binding */ describeV2Keys; },
-/* harmony export */   Y6: function() { return /* binding */ tallyStoredV2Keys; },
-/* harmony export */   sf: function() { return /* binding */ hasV2Content; },
-/* harmony export */   uQ: function() { return /* binding */ hasV2Store; }
-/* harmony export */ });
-/* harmony import */ var _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14652);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
+__webpack_require__.d(__webpack_exports__, {
+B8: function() { return /* binding */ servesV2; },
+Du: function() { return /* binding */ ENABLE_V2; },
+MD: function() { return /* binding */ describeV2Keys; },
+Y6: function() { return /* binding */ tallyStoredV2Keys; },
+sf: function() { return /* binding */ hasV2Content; },
+uQ: function() { return /* binding */ hasV2Store; }
+});
+var _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14652);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
 
 
 
@@ -154,16 +154,16 @@ const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_I
 /***/ 55158:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dm: function() { return /* binding */ removeJoinDropIn; },
-/* harmony export */   E9: function() { return /* binding */ describePaths; },
-/* harmony export */   a$: function() { return /* binding */ putEntries; },
-/* harmony export */   rS: function() { return /* binding */ reloadUnits; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+Dm: function() { return /* binding */ removeJoinDropIn; },
+E9: function() { return /* binding */ describePaths; },
+a$: function() { return /* binding */ putEntries; },
+rS: function() { return /* binding */ reloadUnits; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
 
 
 
@@ -222,18 +222,18 @@ const reloadUnits = async (session) => {
 /***/ 38001:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M: function() { return /* binding */ readFacts; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-/* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
-/* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34368);
-/* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
-/* harmony import */ var _rows_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98621);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+M: function() { return /* binding */ readFacts; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
+var _parse_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34368);
+var _raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
+var _rows_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98621);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
 
 
 
@@ -312,15 +312,15 @@ const parseForeignEntries = (rowsOf) => {
 /***/ 45464:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LA: function() { return /* binding */ withChecksumChanges; },
-/* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
-/* harmony export */   s8: function() { return /* binding */ isLayoutKnown; },
-/* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
-/* harmony export */ });
-/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
+__webpack_require__.d(__webpack_exports__, {
+LA: function() { return /* binding */ withChecksumChanges; },
+NF: function() { return /* binding */ withAdoptedFacts; },
+s8: function() { return /* binding */ isLayoutKnown; },
+uh: function() { return /* binding */ withDiscoveredFacts; }
+});
+var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
 
 
 
@@ -387,51 +387,28 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: observeServedCertificate, observeUpgrade, retryAtCurrentAddress
 
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/etcd/api/replies.ts
 var api_replies = __webpack_require__(43941);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/storage/data.ts
 var data = __webpack_require__(49830);
-// EXTERNAL MODULE: ./src/etcd/storage/v2-keys.ts
 var v2_keys = __webpack_require__(28895);
-// EXTERNAL MODULE: ./src/etcd/storage/wal.ts
 var wal = __webpack_require__(47348);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/host/etcdctl.ts
 var host_etcdctl = __webpack_require__(63869);
-// EXTERNAL MODULE: ./src/host/facts.ts
 var host_facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/ssh/tls.ts
 var tls = __webpack_require__(30979);
-// EXTERNAL MODULE: ./src/cluster/status/alarms.ts
 var status_alarms = __webpack_require__(1991);
-// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
-// EXTERNAL MODULE: ./src/etcd/common-name.ts
 var common_name = __webpack_require__(34293);
-// EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
-// EXTERNAL MODULE: ./src/observe/query.ts
 var query = __webpack_require__(79096);
-// EXTERNAL MODULE: ./src/observe/data.ts
 var observe_data = __webpack_require__(61506);
-// EXTERNAL MODULE: ./src/observe/links.ts
 var observe_links = __webpack_require__(43405);
 ;// CONCATENATED MODULE: ./src/observe/cluster.ts
 
@@ -544,11 +521,8 @@ const observeAccess = async (hosts) => {
 	return refusals.flat();
 };
 
-// EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
 var snapshot_file = __webpack_require__(38177);
-// EXTERNAL MODULE: ./src/host/data.ts
 var host_data = __webpack_require__(68160);
-// EXTERNAL MODULE: ./src/observe/discovered.ts
 var discovered = __webpack_require__(45464);
 ;// CONCATENATED MODULE: ./src/observe/cluster-version.ts
 
@@ -575,11 +549,8 @@ const observeClusterVersion = async (hosts, cluster, metrics) => {
 };
 const newestNegotiated = (versions) => versions.filter(version/* isNegotiatedVersion */.jk).sort(version/* compareMinors */.I2).at(-1);
 
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var status_answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/etcd/exit-reason.ts
 var exit_reason = __webpack_require__(6193);
-// EXTERNAL MODULE: ./src/host/service.ts
 var host_service = __webpack_require__(39609);
 ;// CONCATENATED MODULE: ./src/observe/crash-loop.ts
 
@@ -637,11 +608,8 @@ const observeExitReason = async (site, { service, process, deletedOpenFile, raft
 	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/host/run-script.ts
 var run_script = __webpack_require__(15687);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/resolve-names.ts
 
@@ -701,9 +669,7 @@ const observeUnresolvedNames = async (desired, hosts, cluster) => {
 	return (await Promise.all(lookups)).flat();
 };
 
-// EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
-// EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
 ;// CONCATENATED MODULE: ./src/observe/networks.ts
 
@@ -727,17 +693,11 @@ const observeNetworks = async (desired, hosts, cluster) => {
 const movesToNewAddress = (hosts, cluster) => cluster !== undefined &&
 	hosts.some(({ member }) => (0,cluster_addresses/* hasAddressOptions */.fr)(member) && !cluster.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)));
 
-// EXTERNAL MODULE: ./src/observe/offline-data.ts
 var offline_data = __webpack_require__(21356);
-// EXTERNAL MODULE: ./src/observe/raft-members.ts
 var observe_raft_members = __webpack_require__(87503);
-// EXTERNAL MODULE: ./src/observe/users.ts
 var users = __webpack_require__(88512);
-// EXTERNAL MODULE: ./src/cluster/keys/v2-keys.ts
 var keys_v2_keys = __webpack_require__(14652);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
 ;// CONCATENATED MODULE: ./src/host/v2-keys.ts
 
@@ -1044,21 +1004,21 @@ const withIdentity = (facts) => {
 /***/ 21356:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: function() { return /* binding */ observeOfflineData; },
-/* harmony export */   Q: function() { return /* binding */ idIfReachable; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66365);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49830);
-/* harmony import */ var _etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
-/* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47348);
-/* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68160);
-/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
-/* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45464);
-/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(43405);
-/* harmony import */ var _metrics_client_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51149);
+__webpack_require__.d(__webpack_exports__, {
+E: function() { return /* binding */ observeOfflineData; },
+Q: function() { return /* binding */ idIfReachable; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+var _etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66365);
+var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49830);
+var _etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
+var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47348);
+var _host_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68160);
+var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
+var _discovered_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45464);
+var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(43405);
+var _metrics_client_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51149);
 
 
 
@@ -1138,13 +1098,13 @@ const revisionFromDatabase = async ({ site, host }) => {
 /***/ 48436:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: function() { return /* binding */ requestLike; },
-/* harmony export */   p: function() { return /* binding */ whyNotReissuable; }
-/* harmony export */ });
-/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+__webpack_require__.d(__webpack_exports__, {
+f: function() { return /* binding */ requestLike; },
+p: function() { return /* binding */ whyNotReissuable; }
+});
+var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+var _issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
 
 
 
@@ -1177,23 +1137,23 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /***/ 39175:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Y: function() { return /* binding */ adoptedRenewal; },
-/* harmony export */   x: function() { return /* binding */ withPredictedRenewal; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
-/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48436);
-/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57054);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17247);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34321);
+__webpack_require__.d(__webpack_exports__, {
+Y: function() { return /* binding */ adoptedRenewal; },
+x: function() { return /* binding */ withPredictedRenewal; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48436);
+var _pki_review_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57054);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17247);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34321);
 
 
 
@@ -1359,38 +1319,38 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /***/ 52851:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Qk: function() { return /* binding */ dropInFileChanges; },
-/* harmony export */   SM: function() { return /* binding */ adoptedChange; },
-/* harmony export */   pD: function() { return /* binding */ describeNewRelease; },
-/* harmony export */   q0: function() { return /* binding */ describeNewDropIn; },
-/* harmony export */   z1: function() { return /* binding */ planDropIns; },
-/* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(9568);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
-/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(89757);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(80572);
-/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
-/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
-/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
+__webpack_require__.d(__webpack_exports__, {
+Qk: function() { return /* binding */ dropInFileChanges; },
+SM: function() { return /* binding */ adoptedChange; },
+pD: function() { return /* binding */ describeNewRelease; },
+q0: function() { return /* binding */ describeNewDropIn; },
+z1: function() { return /* binding */ planDropIns; },
+zG: function() { return /* binding */ settingsAfterRun; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(98898);
+var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
+var _message_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(9568);
+var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(89757);
+var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
+var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
+var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
+var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(80572);
+var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
+var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
+var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
 
 
 
@@ -1574,17 +1534,17 @@ const dropInFileChanges = ({ member, adopted }, dropInText, config) => {
 /***/ 99422:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   V: function() { return /* binding */ isLoneMemberUnreachable; },
-/* harmony export */   _: function() { return /* binding */ flagsForPeers; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+V: function() { return /* binding */ isLoneMemberUnreachable; },
+_: function() { return /* binding */ flagsForPeers; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
 
 
 
@@ -1616,23 +1576,23 @@ const isLoneMemberUnreachable = (members, observed) => members.length === 1 && m
 /***/ 23351:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cx: function() { return /* binding */ containerFindings; },
-/* harmony export */   T3: function() { return /* binding */ refusalOfIncompleteAdopted; },
-/* harmony export */   s4: function() { return /* binding */ planContainers; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(9568);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51394);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+Cx: function() { return /* binding */ containerFindings; },
+T3: function() { return /* binding */ refusalOfIncompleteAdopted; },
+s4: function() { return /* binding */ planContainers; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+var _message_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(9568);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
+var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51394);
+var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
 
 
 
@@ -1747,32 +1707,32 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /***/ 84688:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CI: function() { return /* binding */ planBootstrap; },
-/* harmony export */   ei: function() { return /* binding */ reachabilityFindings; },
-/* harmony export */   vF: function() { return /* binding */ newMemberFindings; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+CI: function() { return /* binding */ planBootstrap; },
+ei: function() { return /* binding */ reachabilityFindings; },
+vF: function() { return /* binding */ newMemberFindings; }
+});
 /* unused harmony export bootstrapFindings */
-/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(1907);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33800);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
-/* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54374);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(27191);
-/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(88738);
-/* harmony import */ var _state_database_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(20460);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(49689);
+var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(1907);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
+var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
+var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33800);
+var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
+var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
+var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
+var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54374);
+var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
+var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(27191);
+var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(88738);
+var _state_database_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(20460);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(49689);
 
 
 
@@ -1939,25 +1899,25 @@ const hasFormedCluster = (desired, observed) => observed.cluster !== undefined |
 /***/ 29733:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CR: function() { return /* binding */ layoutInUnit; },
-/* harmony export */   R: function() { return /* binding */ classifyHost; },
-/* harmony export */   YC: function() { return /* binding */ hasRetiredUnit; },
-/* harmony export */   fh: function() { return /* binding */ stoppedEtcdEvidence; },
-/* harmony export */   mH: function() { return /* binding */ FINDING_KINDS; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70640);
-/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(88738);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
-/* harmony import */ var _unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47837);
+__webpack_require__.d(__webpack_exports__, {
+CR: function() { return /* binding */ layoutInUnit; },
+R: function() { return /* binding */ classifyHost; },
+YC: function() { return /* binding */ hasRetiredUnit; },
+fh: function() { return /* binding */ stoppedEtcdEvidence; },
+mH: function() { return /* binding */ FINDING_KINDS; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70640);
+var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(88738);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
+var _unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47837);
 
 
 
@@ -2104,30 +2064,30 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /***/ 77251:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $0: function() { return /* binding */ nextCnChangeStep; },
-/* harmony export */   I$: function() { return /* binding */ COMMON_NAMES_REFUSED; },
-/* harmony export */   Tm: function() { return /* binding */ clientNameFindings; },
-/* harmony export */   W8: function() { return /* binding */ peerNameFindings; },
-/* harmony export */   p3: function() { return /* binding */ explainCnChangeStep; },
-/* harmony export */   q5: function() { return /* binding */ multipleCnFindings; },
-/* harmony export */   t9: function() { return /* binding */ peerNameOn; },
-/* harmony export */   yA: function() { return /* binding */ isNameRejected; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78332);
-/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
-/* harmony import */ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62218);
+__webpack_require__.d(__webpack_exports__, {
+$0: function() { return /* binding */ nextCnChangeStep; },
+I$: function() { return /* binding */ COMMON_NAMES_REFUSED; },
+Tm: function() { return /* binding */ clientNameFindings; },
+W8: function() { return /* binding */ peerNameFindings; },
+p3: function() { return /* binding */ explainCnChangeStep; },
+q5: function() { return /* binding */ multipleCnFindings; },
+t9: function() { return /* binding */ peerNameOn; },
+yA: function() { return /* binding */ isNameRejected; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78332);
+var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
+var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62218);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2317,21 +2277,21 @@ const clientNameFindings = (desired, { hosts }) => {
 /***/ 17247:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AQ: function() { return /* binding */ expiredCaAdvice; },
-/* harmony export */   ib: function() { return /* binding */ reviewReissuedCas; },
-/* harmony export */   nc: function() { return /* binding */ refusalOfExpiredCa; }
-/* harmony export */ });
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
+__webpack_require__.d(__webpack_exports__, {
+AQ: function() { return /* binding */ expiredCaAdvice; },
+ib: function() { return /* binding */ reviewReissuedCas; },
+nc: function() { return /* binding */ refusalOfExpiredCa; }
+});
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
 
 
 
@@ -2413,18 +2373,18 @@ const CA_NOT_LOADED = 'its CA file changed after etcd started, so etcd still use
 /***/ 62218:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   IJ: function() { return /* binding */ whyReplacePredictedCertificate; },
-/* harmony export */   TF: function() { return /* binding */ namesOfCertificate; },
-/* harmony export */   Xz: function() { return /* binding */ subjectOfCertificate; },
-/* harmony export */   kw: function() { return /* binding */ predictedCertificate; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+IJ: function() { return /* binding */ whyReplacePredictedCertificate; },
+TF: function() { return /* binding */ namesOfCertificate; },
+Xz: function() { return /* binding */ subjectOfCertificate; },
+kw: function() { return /* binding */ predictedCertificate; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
 
 
 
@@ -2467,19 +2427,19 @@ const requestedNames = ({ members, certificates }, member) => {
 /***/ 22618:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ checkTrust; },
-/* harmony export */   u: function() { return /* binding */ hasOtherIssuer; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41005);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17247);
+__webpack_require__.d(__webpack_exports__, {
+R: function() { return /* binding */ checkTrust; },
+u: function() { return /* binding */ hasOtherIssuer; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41005);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+var _outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17247);
 
 
 
@@ -2572,43 +2532,24 @@ __webpack_require__.d(__webpack_exports__, {
   A: function() { return /* binding */ planChange; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/certificates/ca-summary.ts
 var ca_summary = __webpack_require__(61067);
-// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
 var certificates_trust = __webpack_require__(22618);
-// EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var checks_environment = __webpack_require__(42204);
-// EXTERNAL MODULE: ./src/plan/checks/links.ts
 var links = __webpack_require__(19180);
-// EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
 var surplus_members = __webpack_require__(76481);
-// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
 var text_diff = __webpack_require__(29529);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/release/foreign-patch.ts
 
@@ -2641,37 +2582,21 @@ const foreignPatchFindings = ({ release: { version: to }, allowDowngrade }, chan
 	];
 };
 
-// EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
 var raft_snapshots = __webpack_require__(55310);
-// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
 var release_upgrade = __webpack_require__(77449);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/change.ts
 var change = __webpack_require__(58699);
-// EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
 var finish_turns = __webpack_require__(96265);
-// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/plan/warnings/known-changes.ts + 1 modules
 var known_changes = __webpack_require__(7726);
-// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
-// EXTERNAL MODULE: ./src/plan/change/member.ts
 var change_member = __webpack_require__(74080);
-// EXTERNAL MODULE: ./src/plan/change/quorum.ts
 var quorum = __webpack_require__(23623);
-// EXTERNAL MODULE: ./src/plan/change/rollout.ts
 var rollout = __webpack_require__(42185);
-// EXTERNAL MODULE: ./src/plan/change/summary.ts
 var summary = __webpack_require__(66844);
 ;// CONCATENATED MODULE: ./src/plan/change/change.ts
 
@@ -2975,31 +2900,31 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /***/ 74080:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: function() { return /* binding */ memberChange; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(9568);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
-/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22618);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
-/* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35163);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80889);
-/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(89757);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7234);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+f: function() { return /* binding */ memberChange; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _message_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(9568);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
+var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22618);
+var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
+var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
+var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35163);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
+var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80889);
+var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(89757);
+var _differences_differences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(30612);
+var _differences_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(6784);
+var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7234);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(65644);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80572);
 
 
 
@@ -3169,30 +3094,30 @@ const decideRenewal = ({ certificates }, host, reasons, { trust, isRejected, lac
 /***/ 23623:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ll: function() { return /* binding */ checkReadiness; },
-/* harmony export */   Pn: function() { return /* binding */ differentCaCause; },
-/* harmony export */   eh: function() { return /* binding */ checkQuorum; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(9568);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33800);
-/* harmony import */ var _state_database_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(20460);
-/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+Ll: function() { return /* binding */ checkReadiness; },
+Pn: function() { return /* binding */ differentCaCause; },
+eh: function() { return /* binding */ checkQuorum; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
+var _message_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(9568);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
+var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33800);
+var _state_database_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(20460);
+var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
+var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
 
 
 
@@ -3368,22 +3293,22 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 /***/ 42185:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O_: function() { return /* binding */ refusalOfPause; },
-/* harmony export */   nx: function() { return /* binding */ refusalIfStepCannotPause; },
-/* harmony export */   xU: function() { return /* binding */ limitRollout; },
-/* harmony export */   yM: function() { return /* binding */ withEffectiveStopAfter; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+O_: function() { return /* binding */ refusalOfPause; },
+nx: function() { return /* binding */ refusalIfStepCannotPause; },
+xU: function() { return /* binding */ limitRollout; },
+yM: function() { return /* binding */ withEffectiveStopAfter; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80572);
 /*
  * A staged rollout changes some members now, and the others in later runs. `stop-after` limits how many get
  * the requested version and settings. Hosts store no progress: each run counts the members that need no
@@ -3533,12 +3458,12 @@ const refusalIfStepCannotPause = (runDesired, observed, { stages, changesCommonN
 /***/ 66844:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   N: function() { return /* binding */ summariseChange; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+N: function() { return /* binding */ summariseChange; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
 
 
 
@@ -3573,18 +3498,18 @@ const summariseChange = ({ clusterId, changes, restarting, upgrade, raftSnapshot
 /***/ 96881:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B_: function() { return /* binding */ routableAddresses; },
-/* harmony export */   Zf: function() { return /* binding */ unbindableFindings; },
-/* harmony export */   dx: function() { return /* binding */ unbindableAddresses; }
-/* harmony export */ });
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+B_: function() { return /* binding */ routableAddresses; },
+Zf: function() { return /* binding */ unbindableFindings; },
+dx: function() { return /* binding */ unbindableAddresses; }
+});
+var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
 
 
 
@@ -3634,13 +3559,13 @@ const unbindableFindings = (member, host, settings) => {
 /***/ 86439:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A: function() { return /* binding */ alarmsAfterRepair; },
-/* harmony export */   u: function() { return /* binding */ alarmFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+A: function() { return /* binding */ alarmsAfterRepair; },
+u: function() { return /* binding */ alarmFindings; }
+});
+var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
 
 
 
@@ -3681,43 +3606,24 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: CHECKS, accountCheck, architectureCheck, clockCheck, maskedUnitCheck, quotaFindings, systemdCheck
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/facts/clock.ts
 var clock = __webpack_require__(94196);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/state/database.ts
 var database = __webpack_require__(20460);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
-// EXTERNAL MODULE: ./src/plan/checks/database.ts
 var checks_database = __webpack_require__(5792);
-// EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
-// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
-// EXTERNAL MODULE: ./src/etcd/unit/service-settings.ts
 var service_settings = __webpack_require__(63074);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
 /*
@@ -3966,7 +3872,6 @@ const REQUIREMENT_CHECKS = [
 	fapolicydCheck,
 ];
 
-// EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
 var space = __webpack_require__(33800);
 ;// CONCATENATED MODULE: ./src/plan/checks/checks.ts
 /*
@@ -4211,12 +4116,12 @@ const restartNotes = (planned) => {
 /***/ 32354:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ blockEmptyHosts; }
-/* harmony export */ });
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+__webpack_require__.d(__webpack_exports__, {
+k: function() { return /* binding */ blockEmptyHosts; }
+});
+var _blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
 
 
 
@@ -4255,24 +4160,24 @@ const describeMembershipEffect = (stages) => {
 /***/ 58399:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fj: function() { return /* binding */ ownershipOn; },
-/* harmony export */   It: function() { return /* binding */ TOOLS; },
-/* harmony export */   MN: function() { return /* binding */ foreignEntryAt; },
-/* harmony export */   Wg: function() { return /* binding */ hasReusableCaFile; },
-/* harmony export */   ay: function() { return /* binding */ factsAtTargetPaths; },
-/* harmony export */   rQ: function() { return /* binding */ reusableTools; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54374);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
-/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+__webpack_require__.d(__webpack_exports__, {
+Fj: function() { return /* binding */ ownershipOn; },
+It: function() { return /* binding */ TOOLS; },
+MN: function() { return /* binding */ foreignEntryAt; },
+Wg: function() { return /* binding */ hasReusableCaFile; },
+ay: function() { return /* binding */ factsAtTargetPaths; },
+rQ: function() { return /* binding */ reusableTools; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54374);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+var _links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
 
 
 
@@ -4375,33 +4280,19 @@ __webpack_require__.d(__webpack_exports__, {
   b: function() { return /* binding */ blockForeignFiles; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/differences/differences.ts
 var differences = __webpack_require__(30612);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/checks/file-ownership.ts
 var file_ownership = __webpack_require__(58399);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
 ;// CONCATENATED MODULE: ./src/plan/checks/foreign-file-advice.ts
 
@@ -4608,21 +4499,21 @@ const directoryProblems = ({ layout }, host) => ['dataDir', 'walDir'].flatMap((k
 /***/ 61591:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bp: function() { return /* binding */ memberIdentityFindings; },
-/* harmony export */   j2: function() { return /* binding */ isAheadOfCluster; },
-/* harmony export */   jJ: function() { return /* binding */ foreignDataFindings; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(70640);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
+__webpack_require__.d(__webpack_exports__, {
+Bp: function() { return /* binding */ memberIdentityFindings; },
+j2: function() { return /* binding */ isAheadOfCluster; },
+jJ: function() { return /* binding */ foreignDataFindings; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(70640);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
 
 
 
@@ -4809,14 +4700,14 @@ const describeRaftPosition = (cluster) => {
 /***/ 35163:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   f: function() { return /* binding */ mustKeepCertificate; },
-/* harmony export */   y: function() { return /* binding */ coversAddressesOf; }
-/* harmony export */ });
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22618);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7234);
-/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19180);
+__webpack_require__.d(__webpack_exports__, {
+f: function() { return /* binding */ mustKeepCertificate; },
+y: function() { return /* binding */ coversAddressesOf; }
+});
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22618);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7234);
+var _links_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19180);
 
 
 
@@ -4840,36 +4731,36 @@ const mustKeepCertificate = ({ certificates }, observed, member, now) => {
 /***/ 19180:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $_: function() { return /* binding */ uncoveredSourceAddresses; },
-/* harmony export */   Mt: function() { return /* binding */ requiredPeerUsages; },
-/* harmony export */   To: function() { return /* binding */ linkFindings; },
-/* harmony export */   Wl: function() { return /* binding */ CERTIFICATE_UNUSABLE; },
-/* harmony export */   Zw: function() { return /* binding */ linksFixedByRestartOf; },
-/* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
-/* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
-/* harmony export */   pf: function() { return /* binding */ hasUnusableCertificate; },
-/* harmony export */   qs: function() { return /* binding */ proxyReasons; },
-/* harmony export */   x1: function() { return /* binding */ coversAddress; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+$_: function() { return /* binding */ uncoveredSourceAddresses; },
+Mt: function() { return /* binding */ requiredPeerUsages; },
+To: function() { return /* binding */ linkFindings; },
+Wl: function() { return /* binding */ CERTIFICATE_UNUSABLE; },
+Zw: function() { return /* binding */ linksFixedByRestartOf; },
+cc: function() { return /* binding */ proxyWarnings; },
+di: function() { return /* binding */ rejectedSourceCause; },
+pf: function() { return /* binding */ hasUnusableCertificate; },
+qs: function() { return /* binding */ proxyReasons; },
+x1: function() { return /* binding */ coversAddress; }
+});
 /* unused harmony export unreachedPeers */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-/* harmony import */ var _pki_verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
-/* harmony import */ var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77251);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(34321);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+var _pki_verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
+var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77251);
+var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(34321);
 
 
 
@@ -5046,15 +4937,15 @@ const namesWithCommas = (members) => members.map(({ name }) => name).join(', ');
 /***/ 89757:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ inheritedListenerFindings; },
-/* harmony export */   X: function() { return /* binding */ plainWildcardFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+$: function() { return /* binding */ inheritedListenerFindings; },
+X: function() { return /* binding */ plainWildcardFindings; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 
 
 
@@ -5091,13 +4982,13 @@ const inheritedListenerFindings = (desired, member) => {
 /***/ 76481:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FV: function() { return /* binding */ pruneAdvice; },
-/* harmony export */   ie: function() { return /* binding */ isUp; },
-/* harmony export */   wJ: function() { return /* binding */ surplusMemberFinding; }
-/* harmony export */ });
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(68763);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98872);
+__webpack_require__.d(__webpack_exports__, {
+FV: function() { return /* binding */ pruneAdvice; },
+ie: function() { return /* binding */ isUp; },
+wJ: function() { return /* binding */ surplusMemberFinding; }
+});
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(68763);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98872);
 
 
 const surplusMemberFinding = (desired, observed, row) => ({
@@ -5133,40 +5024,40 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /***/ 87924:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $r: function() { return /* binding */ comparisonNotes; },
-/* harmony export */   ED: function() { return /* binding */ refusalWithoutSource; },
-/* harmony export */   EF: function() { return /* binding */ describeExtent; },
-/* harmony export */   I: function() { return /* binding */ divergenceWarnings; },
-/* harmony export */   I_: function() { return /* binding */ agreeingMajority; },
-/* harmony export */   V6: function() { return /* binding */ snapshotSources; },
-/* harmony export */   W6: function() { return /* binding */ planBackup; },
-/* harmony export */   Z$: function() { return /* binding */ snapshotClusterFindings; },
-/* harmony export */   pb: function() { return /* binding */ restoreReleaseWarnings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1991);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
-/* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48720);
-/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(27191);
-/* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51789);
-/* harmony import */ var _stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(5878);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
-/* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7886);
+__webpack_require__.d(__webpack_exports__, {
+$r: function() { return /* binding */ comparisonNotes; },
+ED: function() { return /* binding */ refusalWithoutSource; },
+EF: function() { return /* binding */ describeExtent; },
+I: function() { return /* binding */ divergenceWarnings; },
+I_: function() { return /* binding */ agreeingMajority; },
+V6: function() { return /* binding */ snapshotSources; },
+W6: function() { return /* binding */ planBackup; },
+Z$: function() { return /* binding */ snapshotClusterFindings; },
+pb: function() { return /* binding */ restoreReleaseWarnings; }
+});
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(96556);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1991);
+var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94772);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(98898);
+var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
+var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
+var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
+var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
+var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
+var _plan_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48720);
+var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
+var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(27191);
+var _stages_retention_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51789);
+var _stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(5878);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
+var _old_data_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7886);
 
 
 
@@ -5345,16 +5236,16 @@ const backupWarnings = ({ hosts, silentMembers = [] }, { alarms = [], statuses =
 /***/ 7886:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   J: function() { return /* binding */ chooseOldData; },
-/* harmony export */   P: function() { return /* binding */ planOldDataRemoval; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+J: function() { return /* binding */ chooseOldData; },
+P: function() { return /* binding */ planOldDataRemoval; }
+});
+var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
+var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 
 
 
@@ -5423,22 +5314,22 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 /***/ 30612:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C6: function() { return /* binding */ directoryDifferences; },
-/* harmony export */   G: function() { return /* binding */ certificateDifferences; },
-/* harmony export */   g6: function() { return /* binding */ differencesOf; },
-/* harmony export */   mR: function() { return /* binding */ releaseDifferences; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+C6: function() { return /* binding */ directoryDifferences; },
+G: function() { return /* binding */ certificateDifferences; },
+g6: function() { return /* binding */ differencesOf; },
+mR: function() { return /* binding */ releaseDifferences; }
+});
 /* unused harmony export processDifferences */
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
-/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62218);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62218);
+var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
 
 
 
@@ -5664,16 +5555,16 @@ const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_find
 /***/ 29529:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Pp: function() { return /* binding */ diffLines; },
-/* harmony export */   ZX: function() { return /* binding */ unitChange; },
-/* harmony export */   sc: function() { return /* binding */ sha256; }
-/* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var diff_lib_diff_array_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99932);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
+__webpack_require__.d(__webpack_exports__, {
+Pp: function() { return /* binding */ diffLines; },
+ZX: function() { return /* binding */ unitChange; },
+sc: function() { return /* binding */ sha256; }
+});
+var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+var diff_lib_diff_array_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99932);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
 
 
 
@@ -5724,13 +5615,13 @@ const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)
 /***/ 68578:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C: function() { return /* binding */ downtimeFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+C: function() { return /* binding */ downtimeFindings; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+var _findings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
 
 
 
@@ -5757,13 +5648,9 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: GUARDS
 
-// EXTERNAL MODULE: ./src/plan/guards/identity.ts
 var guards_identity = __webpack_require__(46754);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
 var unfinished_restore = __webpack_require__(87514);
 ;// CONCATENATED MODULE: ./src/plan/guards/unfinished-work.ts
 
@@ -5875,18 +5762,18 @@ const refusalByGuards = (desired, state) => {
 /***/ 46754:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $G: function() { return /* binding */ refusalOfForeignWork; },
-/* harmony export */   N0: function() { return /* binding */ confirmFindings; },
-/* harmony export */   yn: function() { return /* binding */ refusalOfOtherCluster; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1907);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96556);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78332);
-/* harmony import */ var _unfinished_restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87514);
+__webpack_require__.d(__webpack_exports__, {
+$G: function() { return /* binding */ refusalOfForeignWork; },
+N0: function() { return /* binding */ confirmFindings; },
+yn: function() { return /* binding */ refusalOfOtherCluster; }
+});
+var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1907);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96556);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78332);
+var _unfinished_restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87514);
 
 
 
@@ -5959,16 +5846,16 @@ const confirmFindings = (confirm, clusterId) => (0,_findings_js__WEBPACK_IMPORTE
 /***/ 87514:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   OC: function() { return /* binding */ committedHosts; },
-/* harmony export */   kQ: function() { return /* binding */ withUnfinishedRestore; },
-/* harmony export */   wS: function() { return /* binding */ unfinishedRestoresOn; },
-/* harmony export */   xf: function() { return /* binding */ refusalOfUnfinishedRestore; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+OC: function() { return /* binding */ committedHosts; },
+kQ: function() { return /* binding */ withUnfinishedRestore; },
+wS: function() { return /* binding */ unfinishedRestoresOn; },
+xf: function() { return /* binding */ refusalOfUnfinishedRestore; }
+});
+var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 
 
 
@@ -6012,16 +5899,16 @@ const committedHosts = (hosts) => {
 /***/ 29292:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ inputsImplyLayoutMigration; },
-/* harmony export */   m: function() { return /* binding */ searchCriteria; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70640);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68763);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ inputsImplyLayoutMigration; },
+m: function() { return /* binding */ searchCriteria; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70640);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68763);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
 
 
 
@@ -6080,21 +5967,13 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: sortObserved
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
 var upgrade_flags = __webpack_require__(75127);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
-// EXTERNAL MODULE: ./src/plan/adopted/hidden-edits.ts
 var hidden_edits = __webpack_require__(6651);
-// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
-// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
 var foreign_start = __webpack_require__(55640);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var state_adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-args.ts
 var retained_args = __webpack_require__(47147);
 ;// CONCATENATED MODULE: ./src/plan/adopted/recorded-args.ts
 
@@ -6130,17 +6009,11 @@ const withRecordedArgs = (plan, runDesired, { hosts }) => {
 	return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) };
 };
 
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
 var staged_settings = __webpack_require__(21745);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
 ;// CONCATENATED MODULE: ./src/plan/change/omitted-args.ts
 
@@ -6209,15 +6082,10 @@ const withRetainedArgsWarning = (plan, { operation, etcd }) => {
 	return { ...plan, warnings: [...(plan.warnings ?? []), warning] };
 };
 
-// EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var state_versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/plan/first-run-advice.ts
 
@@ -6304,25 +6172,15 @@ const withWorkingFirstRun = (plan, desired, observed) => {
 	return { ...plan, findings };
 };
 
-// EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
 var guards = __webpack_require__(38491);
-// EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
 var unfinished_restore = __webpack_require__(87514);
-// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
 var outdated_list = __webpack_require__(45612);
-// EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
 var common_name = __webpack_require__(77251);
-// EXTERNAL MODULE: ./src/plan/change/rollout.ts
 var rollout = __webpack_require__(42185);
-// EXTERNAL MODULE: ./src/plan/checks/foreign-files.ts + 1 modules
 var foreign_files = __webpack_require__(48775);
-// EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var members_networks = __webpack_require__(91455);
-// EXTERNAL MODULE: ./src/cluster/data/history.ts
 var data_history = __webpack_require__(1907);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
 ;// CONCATENATED MODULE: ./src/plan/bootstrap/cluster-state.ts
 
@@ -6404,29 +6262,17 @@ const traceOfFormerCluster = (host, { snapshots }) => {
 		: undefined;
 };
 
-// EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
 var bootstrap_evidence = __webpack_require__(29733);
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
 var checks = __webpack_require__(80575);
-// EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
-// EXTERNAL MODULE: ./src/plan/checks/identity.ts
 var identity = __webpack_require__(61591);
-// EXTERNAL MODULE: ./src/plan/checks/links.ts
 var links = __webpack_require__(19180);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
 ;// CONCATENATED MODULE: ./src/plan/checks/member-copies.ts
 
@@ -6455,29 +6301,17 @@ const copiesOfForcedCluster = (layout, host) => {
 	return { steps: [copies], dbSize, mayUseReserve: true };
 };
 
-// EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
 var surplus_members = __webpack_require__(76481);
-// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
 var text_diff = __webpack_require__(29529);
-// EXTERNAL MODULE: ./src/plan/differences/unit.ts
 var differences_unit = __webpack_require__(6784);
-// EXTERNAL MODULE: ./src/plan/downtime.ts
 var downtime = __webpack_require__(68578);
-// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/state/database.ts
 var database = __webpack_require__(20460);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
 var moved_members = __webpack_require__(65644);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
-// EXTERNAL MODULE: ./src/plan/members/plan-members.ts + 1 modules
 var plan_members = __webpack_require__(79708);
-// EXTERNAL MODULE: ./src/plan/members/membership-change.ts
 var membership_change = __webpack_require__(93956);
 ;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
 
@@ -6785,21 +6619,13 @@ const withDataInUnitDirectories = (observed) => ({
 	hosts: observed.hosts.map((host) => ((0,current_member/* ourMemberHoldsData */.fm)(host) ? { ...host, hasMemberData: true } : host)),
 });
 
-// EXTERNAL MODULE: ./src/pki/der.ts
 var der = __webpack_require__(52787);
-// EXTERNAL MODULE: ./src/plan/change/quorum.ts
 var change_quorum = __webpack_require__(23623);
-// EXTERNAL MODULE: ./src/plan/differences/differences.ts
 var differences_differences = __webpack_require__(30612);
-// EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
 var raft_snapshots = __webpack_require__(55310);
-// EXTERNAL MODULE: ./src/plan/stages/change.ts
 var stages_change = __webpack_require__(58699);
-// EXTERNAL MODULE: ./src/plan/stages/snapshot-host.ts
 var snapshot_host = __webpack_require__(5878);
-// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
-// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
 var obstacles = __webpack_require__(72142);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/inconsistent-members.ts
 
@@ -6974,21 +6800,13 @@ const describeLayoutChange = ({ layout: to }, host) => {
 const describeCertificates = ({ layout, certificates: { subject, sans } }) => `${(0,paths/* tlsFilePaths */.kT)(layout).serverCertificate} gets the subject ${(0,der/* formatName */.nD)(subject)}` +
 	`${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`;
 
-// EXTERNAL MODULE: ./src/plan/step.ts
 var plan_step = __webpack_require__(55409);
-// EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
 var intermediate_targets = __webpack_require__(64581);
-// EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
 var tls_steps = __webpack_require__(14780);
-// EXTERNAL MODULE: ./src/plan/members/new-address.ts
 var new_address = __webpack_require__(78604);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
 var retained_inputs = __webpack_require__(47837);
 ;// CONCATENATED MODULE: ./src/plan/phases/parts.ts
 
@@ -7239,17 +7057,11 @@ const changeMembers = (input) => {
 	return stepFromPlannerResult(learnerPlan || planned);
 };
 
-// EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
 var unmanaged = __webpack_require__(23351);
-// EXTERNAL MODULE: ./src/plan/certificates/outdated-ca.ts
 var outdated_ca = __webpack_require__(17247);
-// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
-// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
-// EXTERNAL MODULE: ./src/plan/locate/search.ts
 var search = __webpack_require__(29292);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/members/adopted-limits.ts
 
@@ -7353,11 +7165,8 @@ const refusalOfAdoptedChange = (desired, observed) => {
 	return (0,blocked/* blockedIfAny */.mV)(ADOPTED_LAYOUT_SUMMARY, findings);
 };
 
-// EXTERNAL MODULE: ./src/plan/checks/addresses.ts
 var checks_addresses = __webpack_require__(96881);
-// EXTERNAL MODULE: ./src/plan/state/survivors.ts
 var state_survivors = __webpack_require__(19018);
-// EXTERNAL MODULE: ./src/plan/recovery/start-at-new-address.ts
 var start_at_new_address = __webpack_require__(68107);
 ;// CONCATENATED MODULE: ./src/plan/recovery/cannot-start.ts
 
@@ -7486,27 +7295,16 @@ const withLoginChecked = (step, observed) => {
 	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, target) : step;
 };
 
-// EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/checks/database.ts
 var checks_database = __webpack_require__(5792);
-// EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
 var old_data_advice = __webpack_require__(14790);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/defrag.ts
 var defrag = __webpack_require__(53728);
-// EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
 var finish_turns = __webpack_require__(96265);
-// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/plan/data/defrag.ts
 
@@ -7723,19 +7521,12 @@ const defragQuorumPlan = (voters) => {
 	return { voters, quorum, tolerance, note: `${(0,src_text/* count */.U9)(voters, 'voter')}, ${note}` };
 };
 
-// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts + 1 modules
 var stopped = __webpack_require__(44969);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/plan/checks/frozen.ts
 var checks_frozen = __webpack_require__(7191);
-// EXTERNAL MODULE: ./src/plan/stages/restart-turns.ts
 var restart_turns = __webpack_require__(95969);
-// EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
 var dependents = __webpack_require__(13817);
-// EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
 var start_obstacles = __webpack_require__(35000);
-// EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
 var restart_neighbours = __webpack_require__(50295);
 ;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
 
@@ -7961,15 +7752,10 @@ const planOtherOperation = (runDesired, observed, now) => {
 	return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, runDesired, observed, now), runDesired);
 };
 
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
 var upgrade = __webpack_require__(74593);
-// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
 var certificates_trust = __webpack_require__(22618);
-// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
-// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
 var release_upgrade = __webpack_require__(77449);
-// EXTERNAL MODULE: ./src/plan/change/member.ts
 var change_member = __webpack_require__(74080);
 ;// CONCATENATED MODULE: ./src/plan/change/first-rollback.ts
 /*
@@ -8063,7 +7849,6 @@ const planFirstRollback = (desired, observed, now) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
 var point_of_no_return = __webpack_require__(66128);
 ;// CONCATENATED MODULE: ./src/plan/phases/point-of-no-return.ts
 
@@ -8139,11 +7924,8 @@ const refuseCompletionWithStopAfter = (plan, runDesired, observed) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/plan/certificates/predicted-certificate.ts
 var predicted_certificate = __webpack_require__(62218);
-// EXTERNAL MODULE: ./src/plan/change/summary.ts
 var summary = __webpack_require__(66844);
 ;// CONCATENATED MODULE: ./src/plan/members/certificates-first.ts
 
@@ -8235,9 +8017,7 @@ const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/state/database-ahead.ts
 var database_ahead = __webpack_require__(65656);
-// EXTERNAL MODULE: ./src/plan/recovery/lost-quorum.ts
 var lost_quorum = __webpack_require__(39679);
 ;// CONCATENATED MODULE: ./src/plan/recovery/force.ts
 /*
@@ -8437,7 +8217,6 @@ const planForceNewCluster = (requested, observed) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
 var plan_users = __webpack_require__(28112);
 ;// CONCATENATED MODULE: ./src/plan/phases/repairs.ts
 
@@ -8471,11 +8250,8 @@ const renewCertificatesBeforeJoins = unlessLayoutComesFirst(({ currentLayoutDesi
 const replaceMemberWithStaleRaft = unlessLayoutComesFirst(({ currentLayoutDesired, observed, now }) => stepFromPlannerResult((0,outdated_list/* planOutdatedListRepair */.T)(currentLayoutDesired, observed, now)));
 const correctMemberList = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned(planAddressCorrection(currentLayoutDesired, observed, addressChanges), currentLayoutDesired);
 
-// EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
 var lone_member = __webpack_require__(99422);
-// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts
 var other_etcds = __webpack_require__(70640);
 ;// CONCATENATED MODULE: ./src/plan/bootstrap/situation.ts
 
@@ -8745,7 +8521,6 @@ const withMembership = ({ members }, { cluster }, evidence) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/plan/change/change.ts + 1 modules
 var change = __webpack_require__(71497);
 ;// CONCATENATED MODULE: ./src/plan/phases/rolling-restart.ts
 
@@ -8867,9 +8642,7 @@ const planNextTarget = (targets, observed, options) => {
 	}
 };
 
-// EXTERNAL MODULE: ./src/plan/release/crashes.ts
 var crashes = __webpack_require__(63582);
-// EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
 ;// CONCATENATED MODULE: ./src/plan/phases.ts
 
@@ -8998,17 +8771,11 @@ const withFrozenCause = (finding, desired, observed, now) => {
 	return { ...finding, problem, ...(0,checks_frozen/* remedyForFrozen */.Kd)(desired, observed, host) };
 };
 
-// EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/plan/steps/forecast.ts
 var forecast = __webpack_require__(51738);
-// EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
-// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
-// EXTERNAL MODULE: ./src/etcd/unit/service-settings.ts
 var service_settings = __webpack_require__(63074);
 ;// CONCATENATED MODULE: ./src/plan/warnings/systemd-settings.ts
 
@@ -9039,11 +8806,8 @@ const withSystemdSettingsWarnings = (plan, desired, { hosts }) => {
 	return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
 };
 
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags_flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
 ;// CONCATENATED MODULE: ./src/plan/warnings/open-peer-port.ts
 
@@ -9094,7 +8858,6 @@ const nameToAllow = (desired, { hosts }) => {
 	return canBeRestricted && others.length === 0 ? name : '';
 };
 
-// EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
 var weak_settings = __webpack_require__(34451);
 ;// CONCATENATED MODULE: ./src/plan/warnings/weaknesses.ts
 
@@ -9373,36 +9136,36 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /***/ 47712:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   My: function() { return /* binding */ setupDifferences; },
-/* harmony export */   dx: function() { return /* binding */ planSetup; },
-/* harmony export */   iG: function() { return /* binding */ membershipWarnings; },
-/* harmony export */   uP: function() { return /* binding */ unverifiedMemberFindings; },
-/* harmony export */   ui: function() { return /* binding */ copiedFileChanges; }
-/* harmony export */ });
-/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39606);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(729);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
-/* harmony import */ var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96881);
-/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89757);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
-/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35878);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
-/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(93956);
+__webpack_require__.d(__webpack_exports__, {
+My: function() { return /* binding */ setupDifferences; },
+dx: function() { return /* binding */ planSetup; },
+iG: function() { return /* binding */ membershipWarnings; },
+uP: function() { return /* binding */ unverifiedMemberFindings; },
+ui: function() { return /* binding */ copiedFileChanges; }
+});
+var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(90672);
+var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39606);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(96556);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98898);
+var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(729);
+var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
+var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96881);
+var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89757);
+var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29529);
+var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
+var _copy_model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35878);
+var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
+var _membership_change_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(93956);
 
 
 
@@ -9636,32 +9399,32 @@ const membershipWarnings = (observed, change) => {
 /***/ 35878:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Pq: function() { return /* binding */ modelForHost; },
-/* harmony export */   RS: function() { return /* binding */ isCertificateValidFor; },
-/* harmony export */   Tb: function() { return /* binding */ withPortableOwner; },
-/* harmony export */   VA: function() { return /* binding */ blankHostFindings; },
-/* harmony export */   Wu: function() { return /* binding */ planFilesOfBlankHost; },
-/* harmony export */   de: function() { return /* binding */ pathFactAt; },
-/* harmony export */   n3: function() { return /* binding */ predictNewHostFacts; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
-/* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59359);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(14839);
-/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48436);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(39175);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
-/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51738);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
+__webpack_require__.d(__webpack_exports__, {
+Pq: function() { return /* binding */ modelForHost; },
+RS: function() { return /* binding */ isCertificateValidFor; },
+Tb: function() { return /* binding */ withPortableOwner; },
+VA: function() { return /* binding */ blankHostFindings; },
+Wu: function() { return /* binding */ planFilesOfBlankHost; },
+de: function() { return /* binding */ pathFactAt; },
+n3: function() { return /* binding */ predictNewHostFacts; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(98898);
+var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
+var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59359);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(14839);
+var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48436);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(69818);
+var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(39175);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
+var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
+var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51738);
+var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
 
 
 
@@ -9895,37 +9658,37 @@ const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, f
 /***/ 93956:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $A: function() { return /* binding */ hostRole; },
-/* harmony export */   A9: function() { return /* binding */ refusalOfBootstrap; },
-/* harmony export */   Mf: function() { return /* binding */ isUnitOfCluster; },
-/* harmony export */   U6: function() { return /* binding */ joiningFlags; },
-/* harmony export */   WC: function() { return /* binding */ describeMembershipChange; },
-/* harmony export */   dJ: function() { return /* binding */ mustRestartFirst; },
-/* harmony export */   n: function() { return /* binding */ removedFirst; },
-/* harmony export */   pA: function() { return /* binding */ membershipChange; },
-/* harmony export */   y9: function() { return /* binding */ endpointEffects; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80658);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
-/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
-/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51766);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+__webpack_require__.d(__webpack_exports__, {
+$A: function() { return /* binding */ hostRole; },
+A9: function() { return /* binding */ refusalOfBootstrap; },
+Mf: function() { return /* binding */ isUnitOfCluster; },
+U6: function() { return /* binding */ joiningFlags; },
+WC: function() { return /* binding */ describeMembershipChange; },
+dJ: function() { return /* binding */ mustRestartFirst; },
+n: function() { return /* binding */ removedFirst; },
+pA: function() { return /* binding */ membershipChange; },
+y9: function() { return /* binding */ endpointEffects; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+var _cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80658);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
+var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
+var _changes_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51766);
+var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
+var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
 
 
 
@@ -10200,41 +9963,41 @@ const joiningFlags = (present, joining) => joining.map((_, index) => {
 /***/ 61114:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EM: function() { return /* binding */ layoutForNewMember; },
-/* harmony export */   Ew: function() { return /* binding */ startFiles; },
-/* harmony export */   Fm: function() { return /* binding */ flagsDifferingFromModel; },
-/* harmony export */   Jk: function() { return /* binding */ boundAddresses; },
-/* harmony export */   M2: function() { return /* binding */ withParents; },
-/* harmony export */   Pz: function() { return /* binding */ prerequisitePaths; },
-/* harmony export */   Qx: function() { return /* binding */ dataDirectories; },
-/* harmony export */   Wp: function() { return /* binding */ environmentPaths; },
-/* harmony export */   _T: function() { return /* binding */ pathsToObserve; },
-/* harmony export */   cF: function() { return /* binding */ reachableAddresses; },
-/* harmony export */   eR: function() { return /* binding */ startsEtcd; },
-/* harmony export */   g: function() { return /* binding */ fileDirectories; },
-/* harmony export */   mC: function() { return /* binding */ certificateRequestForNewMember; },
-/* harmony export */   rN: function() { return /* binding */ nextStartSettings; },
-/* harmony export */   vF: function() { return /* binding */ usesDiscovery; },
-/* harmony export */   vI: function() { return /* binding */ chooseModelMember; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+EM: function() { return /* binding */ layoutForNewMember; },
+Ew: function() { return /* binding */ startFiles; },
+Fm: function() { return /* binding */ flagsDifferingFromModel; },
+Jk: function() { return /* binding */ boundAddresses; },
+M2: function() { return /* binding */ withParents; },
+Pz: function() { return /* binding */ prerequisitePaths; },
+Qx: function() { return /* binding */ dataDirectories; },
+Wp: function() { return /* binding */ environmentPaths; },
+_T: function() { return /* binding */ pathsToObserve; },
+cF: function() { return /* binding */ reachableAddresses; },
+eR: function() { return /* binding */ startsEtcd; },
+g: function() { return /* binding */ fileDirectories; },
+mC: function() { return /* binding */ certificateRequestForNewMember; },
+rN: function() { return /* binding */ nextStartSettings; },
+vF: function() { return /* binding */ usesDiscovery; },
+vI: function() { return /* binding */ chooseModelMember; }
+});
 /* unused harmony export renamedForMember */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39606);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67208);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14839);
-/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48436);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39606);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(75341);
+var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67208);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14839);
+var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48436);
+var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
 
 
 
@@ -10479,33 +10242,19 @@ __webpack_require__.d(__webpack_exports__, {
   E7: function() { return /* binding */ withRetainedSourceAddresses; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
 var read_unit = __webpack_require__(39876);
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/certificates/predicted-certificate.ts
 var predicted_certificate = __webpack_require__(62218);
-// EXTERNAL MODULE: ./src/plan/checks/addresses.ts
 var addresses = __webpack_require__(96881);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/checks/names.ts
 
@@ -10523,15 +10272,10 @@ const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => member
 	});
 }));
 
-// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
-// EXTERNAL MODULE: ./src/plan/members/new-address.ts
 var new_address = __webpack_require__(78604);
 ;// CONCATENATED MODULE: ./src/plan/members/networks.ts
 /*
@@ -10719,26 +10463,26 @@ const adoptedAddressFindings = (member, host) => {
 /***/ 78604:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Al: function() { return /* binding */ refusalWithoutCertificate; },
-/* harmony export */   UT: function() { return /* binding */ hasOldAddress; },
-/* harmony export */   W3: function() { return /* binding */ refusalOfAddressChange; },
-/* harmony export */   Zu: function() { return /* binding */ isInPeerCertificate; },
-/* harmony export */   db: function() { return /* binding */ movedWithoutCertificate; },
-/* harmony export */   h7: function() { return /* binding */ withNewAddresses; },
-/* harmony export */   h_: function() { return /* binding */ refusalOfClonedData; },
-/* harmony export */   iT: function() { return /* binding */ withOldAddresses; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62218);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
+__webpack_require__.d(__webpack_exports__, {
+Al: function() { return /* binding */ refusalWithoutCertificate; },
+UT: function() { return /* binding */ hasOldAddress; },
+W3: function() { return /* binding */ refusalOfAddressChange; },
+Zu: function() { return /* binding */ isInPeerCertificate; },
+db: function() { return /* binding */ movedWithoutCertificate; },
+h7: function() { return /* binding */ withNewAddresses; },
+h_: function() { return /* binding */ refusalOfClonedData; },
+iT: function() { return /* binding */ withOldAddresses; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62218);
+var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
 /*
  * Checks "moved" members, whose address or port in `hosts` differs from their entry in etcd's member list. A
  * line of `hosts` may have the options `listen=` (bind addresses) and `peer=` (a separate address for peers).
@@ -10897,20 +10641,20 @@ const describeClonedData = ({ cluster, hosts }, member, { dataIdentity }) => {
 /***/ 45612:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   T: function() { return /* binding */ planOutdatedListRepair; },
-/* harmony export */   Y: function() { return /* binding */ membersWithOutdatedList; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
-/* harmony import */ var _new_address_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78604);
-/* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79708);
-/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93956);
+__webpack_require__.d(__webpack_exports__, {
+T: function() { return /* binding */ planOutdatedListRepair; },
+Y: function() { return /* binding */ membersWithOutdatedList; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
+var _new_address_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78604);
+var _plan_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79708);
+var _membership_change_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93956);
 
 
 
@@ -11031,75 +10775,40 @@ __webpack_require__.d(__webpack_exports__, {
   v: function() { return /* binding */ planMembers; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
 var upgrade = __webpack_require__(74593);
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit_unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
 var lone_member = __webpack_require__(99422);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/change/quorum.ts
 var quorum = __webpack_require__(23623);
-// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
 var checks = __webpack_require__(80575);
-// EXTERNAL MODULE: ./src/plan/checks/identity.ts
 var identity = __webpack_require__(61591);
-// EXTERNAL MODULE: ./src/plan/checks/issuer-change.ts
 var issuer_change = __webpack_require__(35163);
-// EXTERNAL MODULE: ./src/plan/checks/links.ts
 var links = __webpack_require__(19180);
-// EXTERNAL MODULE: ./src/plan/checks/plain-listeners.ts
 var plain_listeners = __webpack_require__(89757);
-// EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
 var space = __webpack_require__(33800);
-// EXTERNAL MODULE: ./src/plan/differences/differences.ts
 var differences_differences = __webpack_require__(30612);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
-// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
 var point_of_no_return = __webpack_require__(66128);
-// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/stages/snapshot-host.ts
 var snapshot_host = __webpack_require__(5878);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
 var intermediate_targets = __webpack_require__(64581);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
 ;// CONCATENATED MODULE: ./src/plan/warnings/missing-drop-ins.ts
 
@@ -11121,13 +10830,9 @@ const missingDropInWarnings = ({ etcd }, oldHosts, newHost) => {
 	].map((warning) => (0,message/* ofMember */.mB)(newHost.member, warning));
 };
 
-// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
-// EXTERNAL MODULE: ./src/plan/members/adopted.ts
 var adopted = __webpack_require__(47712);
-// EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var networks = __webpack_require__(91455);
-// EXTERNAL MODULE: ./src/plan/members/membership-change.ts
 var membership_change = __webpack_require__(93956);
 ;// CONCATENATED MODULE: ./src/plan/members/plan-members.ts
 
@@ -11445,55 +11150,30 @@ __webpack_require__.d(__webpack_exports__, {
   HK: function() { return /* binding */ memberObstacles; }
 });
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
 var certificates_trust = __webpack_require__(22618);
-// EXTERNAL MODULE: ./src/plan/differences/pending-edits.ts
 var pending_edits = __webpack_require__(99543);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
 var outdated_list = __webpack_require__(45612);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
 var dependents = __webpack_require__(13817);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var state_versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/advice.ts
 
@@ -11823,25 +11503,25 @@ const listenerObstacles = (host) => (0,adopted/* nextStartOfAdopted */.qe)(host)
 /***/ 54374:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LF: function() { return /* binding */ sharedDirectoryFindings; },
-/* harmony export */   No: function() { return /* binding */ peerPortOfServiceToRename; },
-/* harmony export */   P6: function() { return /* binding */ separateCaDir; },
-/* harmony export */   ic: function() { return /* binding */ findMatchingService; },
-/* harmony export */   qF: function() { return /* binding */ freePathsAndPorts; },
-/* harmony export */   sn: function() { return /* binding */ separateBinDir; },
-/* harmony export */   vD: function() { return /* binding */ etcdsOn; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+LF: function() { return /* binding */ sharedDirectoryFindings; },
+No: function() { return /* binding */ peerPortOfServiceToRename; },
+P6: function() { return /* binding */ separateCaDir; },
+ic: function() { return /* binding */ findMatchingService; },
+qF: function() { return /* binding */ freePathsAndPorts; },
+sn: function() { return /* binding */ separateBinDir; },
+vD: function() { return /* binding */ etcdsOn; }
+});
 /* unused harmony export otherClustersOn */
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78332);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78332);
 
 
 
@@ -11980,14 +11660,14 @@ const sharedDirectoryFindings = (desired, host, whose) => otherClustersOn(desire
 /***/ 81771:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ otherServiceFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68763);
-/* harmony import */ var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70640);
+__webpack_require__.d(__webpack_exports__, {
+Q: function() { return /* binding */ otherServiceFindings; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68763);
+var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70640);
 
 
 
@@ -12025,19 +11705,19 @@ const otherServiceFindings = (desired, member, host) => {
 /***/ 39679:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EF: function() { return /* binding */ describeExtent; },
-/* harmony export */   O_: function() { return /* binding */ withRecoveryOptions; },
-/* harmony export */   _b: function() { return /* binding */ describeLostWrites; },
-/* harmony export */   u_: function() { return /* binding */ recoveryOptions; }
-/* harmony export */ });
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
-/* harmony import */ var _state_database_ahead_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65656);
-/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19018);
+__webpack_require__.d(__webpack_exports__, {
+EF: function() { return /* binding */ describeExtent; },
+O_: function() { return /* binding */ withRecoveryOptions; },
+_b: function() { return /* binding */ describeLostWrites; },
+u_: function() { return /* binding */ recoveryOptions; }
+});
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56266);
+var _state_database_ahead_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65656);
+var _state_survivors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19018);
 
 
 
@@ -12137,22 +11817,22 @@ const howToRebuild = (member, survivors, observed) => {
 /***/ 68107:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ planStartAtNewAddress; },
-/* harmony export */   j: function() { return /* binding */ stoppedMembersToMove; }
-/* harmony export */ });
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22618);
-/* harmony import */ var _change_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74080);
-/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23623);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27191);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19018);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
-/* harmony import */ var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76668);
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ planStartAtNewAddress; },
+j: function() { return /* binding */ stoppedMembersToMove; }
+});
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22618);
+var _change_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74080);
+var _change_quorum_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23623);
+var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27191);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+var _state_survivors_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19018);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
+var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76668);
 
 
 
@@ -12237,71 +11917,38 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: startFindings
 
-// EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
-// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
 var checks = __webpack_require__(80575);
-// EXTERNAL MODULE: ./src/plan/checks/identity.ts
 var identity = __webpack_require__(61591);
-// EXTERNAL MODULE: ./src/plan/checks/links.ts
 var links = __webpack_require__(19180);
-// EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
 var surplus_members = __webpack_require__(76481);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/members/adopted.ts
 var adopted = __webpack_require__(47712);
-// EXTERNAL MODULE: ./src/plan/members/membership-change.ts
 var membership_change = __webpack_require__(93956);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts
 var other_etcds = __webpack_require__(70640);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/installation.ts
 var installation = __webpack_require__(34321);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/survivors.ts
 var state_survivors = __webpack_require__(19018);
-// EXTERNAL MODULE: ./src/cluster/next-start.ts
 var next_start = __webpack_require__(65304);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
 var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
 var upgrade_rules = __webpack_require__(77559);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var state_adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/plan/recovery/start-release.ts
 
@@ -12384,7 +12031,6 @@ const unknownUnitFlagFindings = (host, version) => ((0,settings/* unitSettings *
 	return { kind: 'flag-unknown-to-release', problem, next: 'remove that flag there, and run again' };
 });
 
-// EXTERNAL MODULE: ./src/plan/recovery/unsafe-start.ts
 var unsafe_start = __webpack_require__(76668);
 ;// CONCATENATED MODULE: ./src/plan/recovery/stopped.ts
 
@@ -12618,13 +12264,13 @@ const startableMembers = (desired, observed, members, now) => {
 /***/ 76668:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   p: function() { return /* binding */ unsafeStartFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96556);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+p: function() { return /* binding */ unsafeStartFindings; }
+});
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(96556);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
 
 
 
@@ -12696,18 +12342,18 @@ const membersOfRivalQuorum = ({ votersWithData, clusterId }, offlineData) => {
 /***/ 63582:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F: function() { return /* binding */ refuseRolloutAfterCrash; },
-/* harmony export */   S: function() { return /* binding */ versionBeforeUpgrade; }
-/* harmony export */ });
-/* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
-/* harmony import */ var _staged_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21745);
+__webpack_require__.d(__webpack_exports__, {
+F: function() { return /* binding */ refuseRolloutAfterCrash; },
+S: function() { return /* binding */ versionBeforeUpgrade; }
+});
+var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+var _staged_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21745);
 
 
 
@@ -12832,22 +12478,22 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /***/ 21745:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   C8: function() { return /* binding */ hasStagedSettings; },
-/* harmony export */   C9: function() { return /* binding */ hasFlagThatOthersLack; },
-/* harmony export */   CM: function() { return /* binding */ historiesOfUpdatedMembers; },
-/* harmony export */   Lz: function() { return /* binding */ membersWithSettingsToRollOut; },
-/* harmony export */   Uj: function() { return /* binding */ joinsDuringRollout; },
-/* harmony export */   _L: function() { return /* binding */ changesToRecord; },
-/* harmony export */   _c: function() { return /* binding */ membersWithNewUnit; },
-/* harmony export */   dZ: function() { return /* binding */ followsUnrecordedEnd; },
-/* harmony export */   ep: function() { return /* binding */ membersWithNewVersion; },
-/* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
-/* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+__webpack_require__.d(__webpack_exports__, {
+C8: function() { return /* binding */ hasStagedSettings; },
+C9: function() { return /* binding */ hasFlagThatOthersLack; },
+CM: function() { return /* binding */ historiesOfUpdatedMembers; },
+Lz: function() { return /* binding */ membersWithSettingsToRollOut; },
+Uj: function() { return /* binding */ joinsDuringRollout; },
+_L: function() { return /* binding */ changesToRecord; },
+_c: function() { return /* binding */ membersWithNewUnit; },
+dZ: function() { return /* binding */ followsUnrecordedEnd; },
+ep: function() { return /* binding */ membersWithNewVersion; },
+u0: function() { return /* binding */ endsStagedSettings; },
+vz: function() { return /* binding */ membersRestartedFor; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
 /*
  * Settings are "staged" while `stop-after` has given them to only some members. Units cannot show that,
  * because a member also differs from the others before a rollback, and after a manual edit. So a restart
@@ -12929,24 +12575,24 @@ const changesToRecord = (plan, observed, member) => {
 /***/ 50295:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AC: function() { return /* binding */ downServiceFindings; },
-/* harmony export */   Ar: function() { return /* binding */ adviceOnServicesDown; },
-/* harmony export */   Ew: function() { return /* binding */ otherEtcdUnits; },
-/* harmony export */   HT: function() { return /* binding */ neighbourRemarks; },
-/* harmony export */   c4: function() { return /* binding */ disabledServiceFindings; },
-/* harmony export */   so: function() { return /* binding */ neighbourFindings; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+AC: function() { return /* binding */ downServiceFindings; },
+Ar: function() { return /* binding */ adviceOnServicesDown; },
+Ew: function() { return /* binding */ otherEtcdUnits; },
+HT: function() { return /* binding */ neighbourRemarks; },
+c4: function() { return /* binding */ disabledServiceFindings; },
+so: function() { return /* binding */ neighbourFindings; }
+});
 /* unused harmony export unwantedServicesFile */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
-/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
+var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
 
 
 
@@ -13030,26 +12676,26 @@ const neighbourRemarks = (host, { services }) => {
 /***/ 35000:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H: function() { return /* binding */ pathsNeededToStart; },
-/* harmony export */   b: function() { return /* binding */ restartObstacleFindings; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65304);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33015);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(5565);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
-/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54864);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+H: function() { return /* binding */ pathsNeededToStart; },
+b: function() { return /* binding */ restartObstacleFindings; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65304);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33015);
+var _health_service_state_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(5565);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+var _checks_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54864);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
+var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
+var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80572);
 
 
 
@@ -13168,25 +12814,25 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 /***/ 41826:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   p: function() { return /* binding */ planUnfinishedRestore; },
-/* harmony export */   y: function() { return /* binding */ layoutOfRestore; }
-/* harmony export */ });
-/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
-/* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
-/* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32459);
-/* harmony import */ var _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(27909);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
-/* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(22552);
+__webpack_require__.d(__webpack_exports__, {
+p: function() { return /* binding */ planUnfinishedRestore; },
+y: function() { return /* binding */ layoutOfRestore; }
+});
+var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
+var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32459);
+var _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(27909);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
+var _old_cluster_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(22552);
 /*
  * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it.
  * Otherwise the hosts would hold two clusters.
@@ -13313,27 +12959,27 @@ const cancelPreflightFindings = (desired, observed, name) => {
 /***/ 22552:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hz: function() { return /* binding */ committedRestore; },
-/* harmony export */   On: function() { return /* binding */ uncommittedRestore; },
-/* harmony export */   Rk: function() { return /* binding */ oldClusterId; },
-/* harmony export */   XN: function() { return /* binding */ identityFindings; },
-/* harmony export */   Zf: function() { return /* binding */ repeatedRestore; },
-/* harmony export */   hJ: function() { return /* binding */ recordedMembersWithHosts; },
-/* harmony export */   hz: function() { return /* binding */ oldRevision; },
-/* harmony export */   kq: function() { return /* binding */ hostsWithMember; },
-/* harmony export */   s5: function() { return /* binding */ continuedIdentityFindings; },
-/* harmony export */   xE: function() { return /* binding */ restoreRecordOn; },
-/* harmony export */   y1: function() { return /* binding */ asksForSameRestore; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1907);
-/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+__webpack_require__.d(__webpack_exports__, {
+Hz: function() { return /* binding */ committedRestore; },
+On: function() { return /* binding */ uncommittedRestore; },
+Rk: function() { return /* binding */ oldClusterId; },
+XN: function() { return /* binding */ identityFindings; },
+Zf: function() { return /* binding */ repeatedRestore; },
+hJ: function() { return /* binding */ recordedMembersWithHosts; },
+hz: function() { return /* binding */ oldRevision; },
+kq: function() { return /* binding */ hostsWithMember; },
+s5: function() { return /* binding */ continuedIdentityFindings; },
+xE: function() { return /* binding */ restoreRecordOn; },
+y1: function() { return /* binding */ asksForSameRestore; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1907);
+var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
 
 
 
@@ -13469,15 +13115,15 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 /***/ 88738:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dv: function() { return /* binding */ sameMarker; },
-/* harmony export */   M4: function() { return /* binding */ describeMarker; },
-/* harmony export */   XY: function() { return /* binding */ unfinishedBootstrapToken; },
-/* harmony export */   Zn: function() { return /* binding */ bootstrapMarker; },
-/* harmony export */   yF: function() { return /* binding */ versionInMarker; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+Dv: function() { return /* binding */ sameMarker; },
+M4: function() { return /* binding */ describeMarker; },
+XY: function() { return /* binding */ unfinishedBootstrapToken; },
+Zn: function() { return /* binding */ bootstrapMarker; },
+yF: function() { return /* binding */ versionInMarker; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
 
 
 const TOKEN = 'initial-cluster-token=';
@@ -13528,12 +13174,12 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 /***/ 65656:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   _: function() { return /* binding */ databaseAheadFinding; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+__webpack_require__.d(__webpack_exports__, {
+_: function() { return /* binding */ databaseAheadFinding; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
 
 
 
@@ -13570,21 +13216,21 @@ const databaseAheadFinding = (desired, { survivor, votersWithData, gone }) => {
 /***/ 65644:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   NV: function() { return /* binding */ changesOnlyScheme; },
-/* harmony export */   Qh: function() { return /* binding */ findMovedMembers; },
-/* harmony export */   Qx: function() { return /* binding */ listEntryOfHost; },
-/* harmony export */   aE: function() { return /* binding */ movedReason; },
-/* harmony export */   oi: function() { return /* binding */ memberOfListEntry; },
-/* harmony export */   yr: function() { return /* binding */ peerUrlsAfterMove; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _member_list_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98872);
+__webpack_require__.d(__webpack_exports__, {
+NV: function() { return /* binding */ changesOnlyScheme; },
+Qh: function() { return /* binding */ findMovedMembers; },
+Qx: function() { return /* binding */ listEntryOfHost; },
+aE: function() { return /* binding */ movedReason; },
+oi: function() { return /* binding */ memberOfListEntry; },
+yr: function() { return /* binding */ peerUrlsAfterMove; }
+});
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
+var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+var _member_list_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98872);
 
 
 
@@ -13650,23 +13296,23 @@ const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
 /***/ 28903:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Bp: function() { return /* binding */ localDropIns; },
-/* harmony export */   NP: function() { return /* binding */ keepsOurUnit; },
-/* harmony export */   NV: function() { return /* binding */ hasOtherPathsOrUser; },
-/* harmony export */   Z_: function() { return /* binding */ oldUnitWarnings; },
-/* harmony export */   jR: function() { return /* binding */ obsoleteFiles; },
-/* harmony export */   oO: function() { return /* binding */ withoutOldUnit; }
-/* harmony export */ });
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63074);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+__webpack_require__.d(__webpack_exports__, {
+Bp: function() { return /* binding */ localDropIns; },
+NP: function() { return /* binding */ keepsOurUnit; },
+NV: function() { return /* binding */ hasOtherPathsOrUser; },
+Z_: function() { return /* binding */ oldUnitWarnings; },
+jR: function() { return /* binding */ obsoleteFiles; },
+oO: function() { return /* binding */ withoutOldUnit; }
+});
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
+var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63074);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
+var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
+var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+var _current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
 
 
 
@@ -13741,15 +13387,15 @@ const oldUnitWarnings = (host, to, unit) => {
 /***/ 19018:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   OZ: function() { return /* binding */ survivorsOfLostQuorum; },
-/* harmony export */   dd: function() { return /* binding */ hasDataForQuorum; },
-/* harmony export */   jD: function() { return /* binding */ findSurvivors; },
-/* harmony export */   yf: function() { return /* binding */ hasNewerLog; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+__webpack_require__.d(__webpack_exports__, {
+OZ: function() { return /* binding */ survivorsOfLostQuorum; },
+dd: function() { return /* binding */ hasDataForQuorum; },
+jD: function() { return /* binding */ findSurvivors; },
+yf: function() { return /* binding */ hasNewerLog; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
+var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 
 
 
@@ -13842,14 +13488,14 @@ const compareDecimals = (one = '-1', other = '-1') => {
 /***/ 55409:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   HL: function() { return /* binding */ interimStep; },
-/* harmony export */   N5: function() { return /* binding */ asInterim; },
-/* harmony export */   _E: function() { return /* binding */ onlyCleansUp; },
-/* harmony export */   jD: function() { return /* binding */ isReadyWithoutWork; },
-/* harmony export */   pY: function() { return /* binding */ isReadyWithWork; },
-/* harmony export */   xu: function() { return /* binding */ finalStep; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+HL: function() { return /* binding */ interimStep; },
+N5: function() { return /* binding */ asInterim; },
+_E: function() { return /* binding */ onlyCleansUp; },
+jD: function() { return /* binding */ isReadyWithoutWork; },
+pY: function() { return /* binding */ isReadyWithWork; },
+xu: function() { return /* binding */ finalStep; }
+});
 const finalStep = (plan, desired) => ({
 	plan,
 	target: { ...desired, laterTargets: [], isFinal: true },
@@ -13870,11 +13516,11 @@ const onlyCleansUp = ({ stages }) => stages.every(({ kind }) => kind === 'finish
 /***/ 77552:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   d: function() { return /* binding */ canonicalJson; },
-/* harmony export */   q: function() { return /* binding */ hashOf; }
-/* harmony export */ });
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
+__webpack_require__.d(__webpack_exports__, {
+d: function() { return /* binding */ canonicalJson; },
+q: function() { return /* binding */ hashOf; }
+});
+var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
 
 const canonicalJson = (value) => JSON.stringify(value, (_, inner) => typeof inner === 'object' && inner !== null && !Array.isArray(inner)
 	? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
@@ -13887,12 +13533,12 @@ const hashOf = (value) => (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_
 /***/ 41744:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: function() { return /* binding */ compareWithShown; },
-/* harmony export */   j: function() { return /* binding */ actionsIn; }
-/* harmony export */ });
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
+__webpack_require__.d(__webpack_exports__, {
+X: function() { return /* binding */ compareWithShown; },
+j: function() { return /* binding */ actionsIn; }
+});
+var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 
 
 const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digestCovers !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].needsNoApproval;
@@ -13961,16 +13607,16 @@ const compareWithShown = (step, shown) => {
 /***/ 5516:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ne: function() { return /* binding */ deletionsOf; },
-/* harmony export */   bY: function() { return /* binding */ limitDeletions; },
-/* harmony export */   gu: function() { return /* binding */ oldDataHash; },
-/* harmony export */   r0: function() { return /* binding */ limitDeletionsToShown; },
-/* harmony export */   zS: function() { return /* binding */ possibleEarlierRemovals; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
-/* harmony import */ var _canonical_json_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77552);
+__webpack_require__.d(__webpack_exports__, {
+Ne: function() { return /* binding */ deletionsOf; },
+bY: function() { return /* binding */ limitDeletions; },
+gu: function() { return /* binding */ oldDataHash; },
+r0: function() { return /* binding */ limitDeletionsToShown; },
+zS: function() { return /* binding */ possibleEarlierRemovals; }
+});
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+var _canonical_json_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77552);
 
 
 
@@ -14042,13 +13688,13 @@ const limitedStage = (stage, { snapshotCount, oldData }) => {
 /***/ 47443:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   MO: function() { return /* binding */ formatDigest; },
-/* harmony export */   Vb: function() { return /* binding */ MAX_SNAPSHOTS; },
-/* harmony export */   m: function() { return /* binding */ parseDigest; },
-/* harmony export */   nD: function() { return /* binding */ toDigestPart; }
-/* harmony export */ });
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
+__webpack_require__.d(__webpack_exports__, {
+MO: function() { return /* binding */ formatDigest; },
+Vb: function() { return /* binding */ MAX_SNAPSHOTS; },
+m: function() { return /* binding */ parseDigest; },
+nD: function() { return /* binding */ toDigestPart; }
+});
+var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
 /*
  * A digest is 64 hexadecimal digits, because workflows match that format. Only `work` decides whether a plan
  * is approved. The other parts limit its deletions, or explain a refusal.
@@ -14092,25 +13738,15 @@ __webpack_require__.d(__webpack_exports__, {
   uc: function() { return /* binding */ workHash; }
 });
 
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
 var text_diff = __webpack_require__(29529);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var plan_stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
 var canonical_json = __webpack_require__(77552);
-// EXTERNAL MODULE: ./src/plan/steps/compare.ts
 var compare = __webpack_require__(41744);
-// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var deletions = __webpack_require__(5516);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var releases_release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-contents.ts
 /*
@@ -14201,7 +13837,6 @@ const snapshotSettings = ({ snapshot }, isTakenLater) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/steps/digest-format.ts
 var digest_format = __webpack_require__(47443);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest.ts
 
@@ -14282,29 +13917,29 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digestC
 /***/ 51738:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   V: function() { return /* binding */ withDropIn; },
-/* harmony export */   g: function() { return /* binding */ predictObservedAfter; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2674);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
-/* harmony import */ var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62218);
-/* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
-/* harmony import */ var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(21745);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(27191);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(98872);
-/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(28903);
+__webpack_require__.d(__webpack_exports__, {
+V: function() { return /* binding */ withDropIn; },
+g: function() { return /* binding */ predictObservedAfter; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(98898);
+var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2674);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
+var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62218);
+var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
+var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(21745);
+var _stage_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74445);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(27191);
+var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(98872);
+var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(28903);
 
 
 
@@ -14583,18 +14218,18 @@ const withDropIn = (host, { text: unitText, config }) => {
 /***/ 64581:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   _: function() { return /* binding */ targetPathTo; },
-/* harmony export */   k: function() { return /* binding */ caChangeSteps; }
-/* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55310);
-/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77449);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+_: function() { return /* binding */ targetPathTo; },
+k: function() { return /* binding */ caChangeSteps; }
+});
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75127);
+var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
+var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55310);
+var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77449);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
 
 
 
@@ -14746,49 +14381,27 @@ __webpack_require__.d(__webpack_exports__, {
   lR: function() { return /* binding */ tlsNotes; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var settings_tls = __webpack_require__(16887);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/change/change.ts + 1 modules
 var change = __webpack_require__(71497);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/members/new-address.ts
 var new_address = __webpack_require__(78604);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
 var moved_members = __webpack_require__(65644);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
 var retained_inputs = __webpack_require__(47837);
-// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
-// EXTERNAL MODULE: ./src/plan/members/copy-model.ts
 var copy_model = __webpack_require__(35878);
 ;// CONCATENATED MODULE: ./src/plan/tls/obstacles.ts
 
@@ -14958,30 +14571,30 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 /***/ 18860:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   BU: function() { return /* binding */ blockNewUnsafeFlags; },
-/* harmony export */   CM: function() { return /* binding */ resolveRelease; },
-/* harmony export */   UP: function() { return /* binding */ TOKEN_PLACEHOLDER; },
-/* harmony export */   bY: function() { return /* binding */ releaseOfCluster; },
-/* harmony export */   sM: function() { return /* binding */ withNewToken; },
-/* harmony export */   ub: function() { return /* binding */ withToken; },
-/* harmony export */   wp: function() { return /* binding */ withRetainedFlags; },
-/* harmony export */   ww: function() { return /* binding */ withResolvedToken; },
-/* harmony export */   z$: function() { return /* binding */ unknownFlagFindings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20532);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(88738);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+BU: function() { return /* binding */ blockNewUnsafeFlags; },
+CM: function() { return /* binding */ resolveRelease; },
+UP: function() { return /* binding */ TOKEN_PLACEHOLDER; },
+bY: function() { return /* binding */ releaseOfCluster; },
+sM: function() { return /* binding */ withNewToken; },
+ub: function() { return /* binding */ withToken; },
+wp: function() { return /* binding */ withRetainedFlags; },
+ww: function() { return /* binding */ withResolvedToken; },
+z$: function() { return /* binding */ unknownFlagFindings; }
+});
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20532);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(88738);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80572);
 
 
 
@@ -15184,18 +14797,18 @@ const flagReader = (host) => {
 /***/ 47147:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Jv: function() { return /* binding */ describeFlags; },
-/* harmony export */   Z7: function() { return /* binding */ argsByMember; },
-/* harmony export */   k7: function() { return /* binding */ retainedArgs; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78332);
+__webpack_require__.d(__webpack_exports__, {
+Jv: function() { return /* binding */ describeFlags; },
+Z7: function() { return /* binding */ argsByMember; },
+k7: function() { return /* binding */ retainedArgs; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78766);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(729);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78332);
 
 
 
@@ -15252,31 +14865,18 @@ __webpack_require__.d(__webpack_exports__, {
   tY: function() { return /* binding */ withMemberNames; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-addresses.ts
 var retained_addresses = __webpack_require__(4880);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-args.ts
 var retained_args = __webpack_require__(47147);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
 var certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/der.ts
 var der = __webpack_require__(52787);
-// EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/retained-certificates.ts
 
@@ -15372,9 +14972,7 @@ const memberAddresses = (inputs, { cluster, hosts }, present) => {
 	];
 };
 
-// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var environment = __webpack_require__(53903);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/peer-port-restriction.ts
 
@@ -15591,41 +15189,23 @@ __webpack_require__.d(__webpack_exports__, {
   fK: function() { return /* binding */ withUsersLast; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/auth/users.ts
 var auth_users = __webpack_require__(46501);
-// EXTERNAL MODULE: ./src/cluster/keys/keys.ts
 var keys = __webpack_require__(56447);
-// EXTERNAL MODULE: ./src/cluster/observed.ts
 var observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
 var upgrade_rules = __webpack_require__(77559);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
 var unmanaged = __webpack_require__(23351);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/plan/steps/forecast.ts
 var forecast = __webpack_require__(51738);
-// EXTERNAL MODULE: ./src/plan/users/client-access.ts + 1 modules
 var client_access = __webpack_require__(70532);
-// EXTERNAL MODULE: ./src/plan/users/client-auth.ts
 var client_auth = __webpack_require__(90128);
 ;// CONCATENATED MODULE: ./src/plan/users/difference.ts
 
@@ -15970,19 +15550,19 @@ const observedWithoutPasswordChecks = (observed) => {
 /***/ 13817:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EN: function() { return /* binding */ listUnits; },
-/* harmony export */   QI: function() { return /* binding */ withDependentEffects; },
-/* harmony export */   _9: function() { return /* binding */ dependentEffects; },
-/* harmony export */   qH: function() { return /* binding */ membersLeftStopped; },
-/* harmony export */   qd: function() { return /* binding */ membersStartedIn; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+EN: function() { return /* binding */ listUnits; },
+QI: function() { return /* binding */ withDependentEffects; },
+_9: function() { return /* binding */ dependentEffects; },
+qH: function() { return /* binding */ membersLeftStopped; },
+qd: function() { return /* binding */ membersStartedIn; }
+});
 /* unused harmony export idleDependentWarnings */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9568);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _message_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9568);
+var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
 
 
 
@@ -16065,23 +15645,23 @@ const withDependentEffects = (plan, hosts) => {
 /***/ 92369:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   E: function() { return /* binding */ flagsDroppedFrom; },
-/* harmony export */   W: function() { return /* binding */ withDroppedFlagWarnings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
+__webpack_require__.d(__webpack_exports__, {
+E: function() { return /* binding */ flagsDroppedFrom; },
+W: function() { return /* binding */ withDroppedFlagWarnings; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
 
 
 
@@ -16149,13 +15729,9 @@ __webpack_require__.d(__webpack_exports__, {
   Q: function() { return /* binding */ knownChangesFor; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
 var catalogue = __webpack_require__(15927);
 ;// CONCATENATED MODULE: ./src/etcd/releases/known-changes.ts
 
@@ -16268,11 +15844,8 @@ const knownChangesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change)
 		: [{ shownIn, text: `from etcd ${release} on, ${effect.replaceAll('`', '')}` }];
 });
 
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
 ;// CONCATENATED MODULE: ./src/plan/warnings/known-changes.ts
 
@@ -16318,18 +15891,18 @@ const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.is
 /***/ 29126:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Le: function() { return /* binding */ v2RestoreFindings; },
-/* harmony export */   Vu: function() { return /* binding */ withV2KeyChecks; },
-/* harmony export */   _m: function() { return /* binding */ v2RestoreWarnings; },
-/* harmony export */   x_: function() { return /* binding */ v2KeysNotInSnapshot; }
-/* harmony export */ });
-/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28895);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
-/* harmony import */ var _state_installation_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(34321);
-/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51738);
+__webpack_require__.d(__webpack_exports__, {
+Le: function() { return /* binding */ v2RestoreFindings; },
+Vu: function() { return /* binding */ withV2KeyChecks; },
+_m: function() { return /* binding */ v2RestoreWarnings; },
+x_: function() { return /* binding */ v2KeysNotInSnapshot; }
+});
+var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(28895);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(34321);
+var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51738);
 
 
 
@@ -16438,49 +16011,27 @@ __webpack_require__.d(__webpack_exports__, {
   T: function() { return /* binding */ createMemberFinder; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/host/facts.ts
 var facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/observe/observe.ts + 8 modules
 var observe = __webpack_require__(77106);
-// EXTERNAL MODULE: ./src/plan/locate/search.ts
 var search = __webpack_require__(29292);
-// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
 var obstacles = __webpack_require__(72142);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
 var retained_inputs = __webpack_require__(47837);
-// EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
-// EXTERNAL MODULE: ./src/cluster/member.ts
 var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
 var found_start = __webpack_require__(59164);
-// EXTERNAL MODULE: ./src/host/entries.ts
 var entries = __webpack_require__(55158);
-// EXTERNAL MODULE: ./src/host/find-etcds.ts
 var find_etcds = __webpack_require__(30277);
-// EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/plan/locate/adopted-layout.ts
 var adopted_layout = __webpack_require__(6048);
-// EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
-// EXTERNAL MODULE: ./src/plan/members/model.ts
 var model = __webpack_require__(61114);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-addresses.ts
 var retained_addresses = __webpack_require__(4880);
-// EXTERNAL MODULE: ./src/run/locate/search.ts
 var locate_search = __webpack_require__(47434);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/locate/adopted.ts
 // Observes an adopted cluster (one that another tool has set up), for the operations that configure members.
@@ -16605,7 +16156,6 @@ const desiredForAdoptedCluster = ({ desired, inputs: { explicitLayout } }, hosts
 	};
 };
 
-// EXTERNAL MODULE: ./src/run/locate/units.ts
 var units = __webpack_require__(58111);
 ;// CONCATENATED MODULE: ./src/run/locate/for-changes.ts
 
@@ -16722,4 +16272,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6,18 +6,18 @@ exports.modules = {
 /***/ 98655:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AV: function() { return /* binding */ awaitAll; },
-/* harmony export */   DP: function() { return /* binding */ awaitAllThenThrowFirst; },
-/* harmony export */   NQ: function() { return /* binding */ logDuration; },
-/* harmony export */   Q2: function() { return /* binding */ withState; },
-/* harmony export */   Z2: function() { return /* binding */ namesOfHosts; },
-/* harmony export */   _n: function() { return /* binding */ itemsWithHosts; },
-/* harmony export */   hP: function() { return /* binding */ hostsOfItems; },
-/* harmony export */   ko: function() { return /* binding */ onAllHosts; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+__webpack_require__.d(__webpack_exports__, {
+AV: function() { return /* binding */ awaitAll; },
+DP: function() { return /* binding */ awaitAllThenThrowFirst; },
+NQ: function() { return /* binding */ logDuration; },
+Q2: function() { return /* binding */ withState; },
+Z2: function() { return /* binding */ namesOfHosts; },
+_n: function() { return /* binding */ itemsWithHosts; },
+hP: function() { return /* binding */ hostsOfItems; },
+ko: function() { return /* binding */ onAllHosts; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
 // The context that the stages of a plan receive, and their helpers for working on several hosts at once. A
 // `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout). An
 // `Engine` is a function that changes the members one at a time, such as a rolling restart.
@@ -76,15 +76,15 @@ const logDuration = async ({ say }, { member }, what, work) => {
 /***/ 29403:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ probePlainHttp; },
-/* harmony export */   N: function() { return /* binding */ countConnectedAddresses; }
-/* harmony export */ });
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
-/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+__webpack_require__.d(__webpack_exports__, {
+$: function() { return /* binding */ probePlainHttp; },
+N: function() { return /* binding */ countConnectedAddresses; }
+});
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
+var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
 
 
 
@@ -122,14 +122,14 @@ const probePlainHttp = async (session, sockets) => {
 /***/ 75406:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B_: function() { return /* binding */ fromRecordedObservation; },
-/* harmony export */   KQ: function() { return /* binding */ recordedInputs; },
-/* harmony export */   rO: function() { return /* binding */ recordFacts; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
-/* harmony import */ var _etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(93708);
+__webpack_require__.d(__webpack_exports__, {
+B_: function() { return /* binding */ fromRecordedObservation; },
+KQ: function() { return /* binding */ recordedInputs; },
+rO: function() { return /* binding */ recordFacts; }
+});
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
+var _etcd_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(93708);
 
 
 
@@ -199,12 +199,12 @@ const hideSecretsInArguments = (args) => args.map((arg, index) => {
 /***/ 13192:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   n: function() { return /* binding */ approvedDeletions; }
-/* harmony export */ });
-/* harmony import */ var _deletions_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5516);
-/* harmony import */ var _digest_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47443);
-/* harmony import */ var _digest_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29453);
+__webpack_require__.d(__webpack_exports__, {
+n: function() { return /* binding */ approvedDeletions; }
+});
+var _deletions_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5516);
+var _digest_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47443);
+var _digest_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29453);
 
 
 
@@ -225,13 +225,13 @@ const approvedDeletions = (digest, { plan, target }, runDesired, observed) => {
 /***/ 57732:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   r: function() { return /* binding */ refusedDigestFailure; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _digest_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47443);
+__webpack_require__.d(__webpack_exports__, {
+r: function() { return /* binding */ refusedDigestFailure; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+var _digest_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47443);
 
 
 
@@ -286,16 +286,16 @@ const describeCause = (inputs, isOtherRelease, desired) => {
 /***/ 50479:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   m: function() { return /* binding */ withHostNotices; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+m: function() { return /* binding */ withHostNotices; }
+});
 /* unused harmony export healthBaselineWarnings */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
-/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13817);
-/* harmony import */ var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67645);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
+var _dependents_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13817);
+var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67645);
 
 
 
@@ -333,12 +333,12 @@ const withHostNotices = (plan, runDesired, observed) => withMarkerWarnings((0,_d
 /***/ 67645:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   g: function() { return /* binding */ unfinishedTurnWarnings; }
-/* harmony export */ });
-/* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61077);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
-/* harmony import */ var _state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57341);
+__webpack_require__.d(__webpack_exports__, {
+g: function() { return /* binding */ unfinishedTurnWarnings; }
+});
+var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61077);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
+var _state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57341);
 
 
 
@@ -355,14 +355,14 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 /***/ 82759:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   O: function() { return /* binding */ credentialsFor; },
-/* harmony export */   n: function() { return /* binding */ testsCertificateLogins; }
-/* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
-/* harmony import */ var _certificates_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(89201);
+__webpack_require__.d(__webpack_exports__, {
+O: function() { return /* binding */ credentialsFor; },
+n: function() { return /* binding */ testsCertificateLogins; }
+});
+var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
+var _certificates_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(89201);
 
 
 
@@ -415,55 +415,30 @@ __webpack_require__.d(__webpack_exports__, {
   JL: function() { return /* binding */ publishPlan; }
 });
 
-// EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
 var release_warning = __webpack_require__(48969);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
-// EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/record.ts
 var record = __webpack_require__(75406);
-// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
 var upgrade = __webpack_require__(77449);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/steps/compare.ts
 var compare = __webpack_require__(41744);
-// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var deletions = __webpack_require__(5516);
-// EXTERNAL MODULE: ./src/plan/steps/refused-digest.ts
 var refused_digest = __webpack_require__(57732);
-// EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
 var host_notices = __webpack_require__(50479);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/unit/settings-block.ts
 var settings_block = __webpack_require__(93708);
-// EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
 var retained_inputs = __webpack_require__(47837);
-// EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
 ;// CONCATENATED MODULE: ./src/plan/warnings/origins.ts
 
@@ -569,15 +544,10 @@ const withOriginNotes = (plan, { asked: desired, observed, origins }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/warnings/unfinished-turns.ts
 var unfinished_turns = __webpack_require__(67645);
-// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/outlook.ts
 var outlook = __webpack_require__(3573);
-// EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
-// EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
 
@@ -716,17 +686,11 @@ __webpack_require__.d(__webpack_exports__, {
   R: function() { return /* binding */ digestOfRun; }
 });
 
-// EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
-// EXTERNAL MODULE: ./src/cluster/request.ts
 var request = __webpack_require__(92767);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 30 modules
 var make_plan = __webpack_require__(71900);
-// EXTERNAL MODULE: ./src/plan/steps/approval.ts
 var approval = __webpack_require__(13192);
-// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var deletions = __webpack_require__(5516);
-// EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
 var canonical_json = __webpack_require__(77552);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-origin.ts
 
@@ -758,9 +722,7 @@ const otherInputs = (request) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
 var plan_users = __webpack_require__(28112);
 ;// CONCATENATED MODULE: ./src/run/deploy/expected-plan.ts
 
@@ -804,37 +766,21 @@ __webpack_require__.d(__webpack_exports__, {
   e: function() { return /* binding */ finalChecks; }
 });
 
-// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/observe/data.ts
 var data = __webpack_require__(61506);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
-// EXTERNAL MODULE: ./src/run/certificates/expiry.ts
 var expiry = __webpack_require__(26615);
-// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/client-collector.ts
 var client_collector = __webpack_require__(19699);
-// EXTERNAL MODULE: ./src/run/health/commit-latency.ts + 1 modules
 var commit_latency = __webpack_require__(80308);
-// EXTERNAL MODULE: ./src/cluster/status/peer-links.ts
 var peer_links = __webpack_require__(67265);
-// EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/observe/health/metrics.ts
 var metrics = __webpack_require__(53874);
-// EXTERNAL MODULE: ./src/observe/links.ts
 var links = __webpack_require__(43405);
-// EXTERNAL MODULE: ./src/observe/metrics-client.ts
 var metrics_client = __webpack_require__(51149);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
 ;// CONCATENATED MODULE: ./src/run/health/peer-links.ts
 
@@ -882,27 +828,16 @@ const requirePeerLinks = async (run, sites, first) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/run/health/raft-members.ts
 var raft_members = __webpack_require__(17579);
-// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/etcd/api/metrics.ts
 var api_metrics = __webpack_require__(75632);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
 var weak_settings = __webpack_require__(34451);
-// EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/run/deploy/verify-settings.ts
 
@@ -1049,26 +984,26 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 /***/ 89183:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   X: function() { return /* binding */ withMemberHistories; },
-/* harmony export */   p: function() { return /* binding */ showUpgradeEvidence; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _health_finding_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(91071);
-/* harmony import */ var _host_start_history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33555);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66128);
-/* harmony import */ var _plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21745);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(74445);
-/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
-/* harmony import */ var _plan_state_versions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80572);
-/* harmony import */ var _report_upgrade_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92694);
-/* harmony import */ var _health_check_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94517);
-/* harmony import */ var _health_host_collector_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46902);
-/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
+__webpack_require__.d(__webpack_exports__, {
+X: function() { return /* binding */ withMemberHistories; },
+p: function() { return /* binding */ showUpgradeEvidence; }
+});
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+var _health_finding_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(91071);
+var _host_start_history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33555);
+var _plan_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+var _plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(66128);
+var _plan_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(21745);
+var _plan_stage_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(74445);
+var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+var _plan_state_versions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80572);
+var _report_upgrade_evidence_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(92694);
+var _health_check_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(94517);
+var _health_host_collector_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(46902);
+var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
 // A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
 // gathers the evidence for continuing it: whether the updated members have crashed, and their health.
 
@@ -1183,27 +1118,27 @@ const healthOf = (member, resultOrError) => {
 /***/ 14975:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Aq: function() { return /* binding */ observeHosts; },
-/* harmony export */   Bq: function() { return /* binding */ withCluster; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+Aq: function() { return /* binding */ observeHosts; },
+Bq: function() { return /* binding */ withCluster; }
+});
 /* unused harmony export clusterLines */
-/* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_request_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(92767);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77106);
-/* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88512);
-/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
-/* harmony import */ var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51055);
-/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67443);
-/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38470);
-/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(33680);
-/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19240);
-/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(62853);
+var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(96556);
+var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+var _cluster_request_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(92767);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77106);
+var _observe_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88512);
+var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
+var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51055);
+var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67443);
+var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38470);
+var _locate_sites_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(33680);
+var _run_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19240);
+var _sessions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(62853);
 
 
 
@@ -1348,4 +1283,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

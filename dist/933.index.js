@@ -6,9 +6,9 @@ exports.modules = {
 /***/ 89710:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ memoize; }
-/* harmony export */ });
+__webpack_require__.d(__webpack_exports__, {
+B: function() { return /* binding */ memoize; }
+});
 const memoize = (compute) => {
 	const cache = new Map();
 	return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key);
@@ -26,45 +26,25 @@ __webpack_require__.d(__webpack_exports__, {
   runFleet: function() { return /* binding */ runFleet; }
 });
 
-// EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
 var inputs_read = __webpack_require__(74271);
-// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/report/markdown.ts
 var markdown = __webpack_require__(54285);
-// EXTERNAL MODULE: ./src/report/outputs.ts + 1 modules
 var report_outputs = __webpack_require__(69326);
-// EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/ci/port.ts
 var port = __webpack_require__(27549);
-// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
 var inputs_source = __webpack_require__(74540);
-// EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/cluster/memoize.ts
 var memoize = __webpack_require__(89710);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts + 1 modules
 var etcd = __webpack_require__(91562);
-// EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
-// EXTERNAL MODULE: ./src/inputs/members.ts
 var inputs_members = __webpack_require__(5018);
-// EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/ssh.ts
 var ssh = __webpack_require__(18043);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
 ;// CONCATENATED MODULE: ./src/fleet/host-keys.ts
 
@@ -120,15 +100,10 @@ const nameFinder = (entries) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
-// EXTERNAL MODULE: ./src/health/status.ts
 var health_status = __webpack_require__(84630);
-// EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/report/columns.ts
 var columns = __webpack_require__(11197);
-// EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
 ;// CONCATENATED MODULE: ./src/fleet/overview.ts
 
@@ -450,11 +425,8 @@ const claimResources = (cluster, resources, owners) => {
 	}));
 };
 
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
 var chosen_cluster = __webpack_require__(81476);
-// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
-// EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
 ;// CONCATENATED MODULE: ./src/fleet/reports.ts
 
@@ -704,13 +676,9 @@ const printOverview = ({ ci }, overview) => {
 	};
 };
 
-// EXTERNAL MODULE: external "node:child_process"
 var external_node_child_process_ = __webpack_require__(31421);
-// EXTERNAL MODULE: external "node:events"
 var external_node_events_ = __webpack_require__(78474);
-// EXTERNAL MODULE: external "node:readline"
 var external_node_readline_ = __webpack_require__(80481);
-// EXTERNAL MODULE: external "node:stream/consumers"
 var consumers_ = __webpack_require__(38321);
 ;// CONCATENATED MODULE: ./src/fleet/launcher.ts
 
@@ -1040,4 +1008,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5da0af741d3d13147c53f25cbef0dc78935b2cc33462c560f987ccb3da27bf2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');

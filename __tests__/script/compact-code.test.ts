@@ -19,6 +19,13 @@ describe('removing doc comments from the bundle', () => {
   })
 })
 
+it("removes the bundler's labels of imports and exports, except in a literal", () => {
+  const code =
+    '// EXTERNAL MODULE: ./a.ts\n/* harmony import */ var a = f({\n/* harmony export */   b: 1 });\n'
+  expect(compactCode(code)).toBe('var a = f({\nb: 1 });\n')
+  expect(compactCode(`f(\`\n${code}\`)`)).toBe(`f(\`\n${code}\`)`)
+})
+
 describe('indenting the bundle', () => {
   it('replaces four spaces with a tab', () => {
     expect(compactCode('if (a)\n    f(\n        "    ",\n      1)')).toBe('if (a)\n\tf(\n\t\t"    ",\n\t  1)')

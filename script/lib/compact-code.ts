@@ -2,7 +2,7 @@ import ts from 'typescript'
 
 const LEGAL_NOTICE = /licen[cs]e|copyright|\(c\)|@preserve/i
 const DOC_COMMENT_LINES = /^[ \t]*\/\*\*\s(?:(?!\*\/)[^])*\*\/\n/gm
-const INDENTATION = /^(?: {4})+/gm
+const LINE_START = /^(?:((?: {4})+)|\/\* harmony (?:import|export) \*\/ +|\/\/ EXTERNAL MODULE: .*\n)/gm
 
 interface CommentsAndLiterals {
   /** The end of each comment, by its start. */
@@ -30,15 +30,15 @@ const findCommentsAndLiterals = (code: string): CommentsAndLiterals => {
 /**
  * Replaces the compiler's four spaces of indentation with a tab, and removes the doc comments that have their
  * lines to themselves, except legal notices. Those comments describe types that the compiler has already
- * removed, and make up a tenth of what a run loads.
+ * removed, and make up a tenth of what a run loads. Also removes the bundler's labels of imports and exports.
  */
 export const compactCode = (code: string): string => {
   const { commentEnds, isLiteral } = findCommentsAndLiterals(code)
   const withTabs = (from: number, to?: number): string =>
     code
       .slice(from, to)
-      .replace(INDENTATION, (spaces: string, at: number) =>
-        isLiteral[from + at] ? spaces : '\t'.repeat(spaces.length / 4),
+      .replace(LINE_START, (start: string, spaces: string | undefined, at: number) =>
+        isLiteral[from + at] ? start : '\t'.repeat((spaces?.length ?? 0) / 4),
       )
   let [compacted, from] = ['', 0]
   for (const { 0: lines, index } of code.matchAll(DOC_COMMENT_LINES)) {
