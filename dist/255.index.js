@@ -13467,4 +13467,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8e443c1501b5ead22bc1f93d5cfa8c0f19220ff317b748c7d9f06a8b47efbc70') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4bbed357d2ae2a6ba356d166a02144f20cf01eeb66a77ee3dbe7603b3f61e49e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -16,8 +16,10 @@ print_reply() {
     echo "{status $?"
   else
     # A watch never ends by itself. Its first response has all changes of its first revision.
+    # Signal the process group: right after its fork, GNU timeout exits without passing a signal on.
     # shellcheck disable=SC2016 # the inner shell expands it
-    sh -c 'echo $$; exec timeout -k 1 "$@"' sh "$@" | { read -r pid; head -n 1; kill "$pid" 2>/dev/null; }
+    sh -c 'echo $$; exec timeout -k 1 "$@"' sh "$@" |
+      { read -r pid; head -n 1; kill -s TERM -- "-$pid" || kill "$pid"; } 2>/dev/null
     echo '{status 0'
   fi
 }
