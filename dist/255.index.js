@@ -5616,6 +5616,11 @@ const clusterKeys = (site, access) => {
 	};
 };
 const MAX_CHEAP_RANGES = 16;
+const withCheapRanges = (store, cheapRanges) => ({
+	...store,
+	cheapRanges,
+	maxRanges: cheapRanges.length > 1 ? MAX_CHEAP_RANGES : store.maxRanges,
+});
 const servingMemberKeys = async (site, clientUrl) => {
 	const keys = clusterKeys(site, { endpoint: clientUrl });
 	const status = await readStoreStatus(keys);
@@ -5625,11 +5630,28 @@ const servingMemberKeys = async (site, clientUrl) => {
 			what: `cannot read the keys of ${keys.name}`,
 			where: keys.where,
 			why: ranges.reason,
-			next: 'run again',
-			nextRun: {},
+			...src_failure/* RETRY */.p6,
 		});
-	const maxRanges = ranges.value.length > 1 ? MAX_CHEAP_RANGES : keys.maxRanges;
-	return { status, keys: { ...keys, maxRanges, cheapRanges: ranges.value } };
+	return { status, keys: withCheapRanges(keys, ranges.value) };
+};
+const servingMemberKeysIn = async (site, clientUrl, ranges, snapshot) => {
+	const cluster = clusterKeys(site, { endpoint: clientUrl });
+	// The snapshot comes first, because writes wait while the cluster counts.
+	if ((await hasFewKeys(snapshot, ranges)) && (await hasFewKeys(cluster, ranges)))
+		return cluster;
+	return servingMemberKeys(site, clientUrl).then(({ keys }) => keys, 
+	// A restore must not depend on the sample. The snapshot is the next best guide, but lacks newer keys.
+	async () => withCheapRanges(cluster, await rangesOfSnapshot(snapshot, ranges)));
+};
+const hasFewKeys = async (store, ranges) => (await countKeysInRanges(store, ranges)).reduce((sum, keys) => sum + keys, 0) <= keys_ranges/* MAX_KEYS_IN_RANGE */.yj;
+const rangesOfSnapshot = async (snapshot, ranges) => {
+	const sorted = ranges.toSorted((a, b) => (a.from < b.from ? -1 : 1));
+	const bounds = [];
+	let keyCount = 0;
+	for await (const { key } of scanKeys(snapshot, { ranges: sorted, withValues: false }))
+		if (++keyCount % MAX_PAGE_KEYS === 0)
+			bounds.push(key);
+	return (0,keys_ranges/* rangesStartingAt */.WT)(bounds);
 };
 const stdoutOrThrow = ({ name, where }, result) => {
 	if (result.code === 0)
@@ -12485,23 +12507,22 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 		return open(path, true);
 	});
 };
-const compareRequestedKeys = async (stores, request) => {
+const compareRequestedKeys = async (snapshot, { site, member }, request) => {
 	const { keys, unclear = [] } = request;
 	const candidates = (0,keys_prefixes/* candidatePrefixes */.O)(unclear);
-	const totals = await countKeysInRanges(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
+	const totals = await countKeysInRanges(snapshot, candidates.map(keys_keys/* prefixRange */.EE));
 	const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
 	const { prefixes, unresolvedLines } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
-	const surveys = unresolvedLines.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), request);
-	return { unresolvedLines, surveys };
+	const compared = unresolvedLines.length > 0 ? [] : (0,keys_keys/* widestPrefixes */.Hj)(prefixes);
+	const cluster = await servingMemberKeysIn(site, member.clientUrl, compared.map(keys_keys/* prefixRange */.EE), snapshot);
+	const stores = { snapshot, cluster };
+	return { stores, unresolvedLines, surveys: await surveyPrefixes(stores, compared, request) };
 };
 const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
 	const { desired } = run;
 	const { observed } = hosts;
 	run.ci.info(`${snapshot.name}: ${(0,keys_keys/* describeSnapshotContents */.s0)(contents)}`);
-	const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', async () => {
-		const stores = { snapshot: keys, cluster: (await servingMemberKeys(site, member.clientUrl)).keys };
-		return { stores, ...(await compareRequestedKeys(stores, desired.restore)) };
-	});
+	const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', () => compareRequestedKeys(keys, { member, site }, desired.restore));
 	const differences = surveys.map(({ prefix, added, missing, different }) => ({
 		prefix,
 		onlyInCluster: added,
@@ -13112,12 +13133,12 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 			contents,
 			loginRefusal: loginResult && (0,answers/* authenticationRefusal */.dz)(loginResult.stderr),
 			outsiders: await Promise.all(probes),
-			...(await readClientsAndKeyLoss(situation, await withCheapRanges(scratch, copy))),
+			...(await readClientsAndKeyLoss(situation, await test_snapshot_withCheapRanges(scratch, copy))),
 		};
 	});
 };
 const MANY_KEYS = 200_000;
-const withCheapRanges = async (scratch, { session, path }) => {
+const test_snapshot_withCheapRanges = async (scratch, { session, path }) => {
 	const { contents, keys } = scratch;
 	if (contents.keys <= MANY_KEYS)
 		return scratch;
@@ -13467,4 +13488,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4bbed357d2ae2a6ba356d166a02144f20cf01eeb66a77ee3dbe7603b3f61e49e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '72d5ce6518534c36236fd35d2d3cdc3cc24bc294105717fc9b2aa994815bcd17') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1018,15 +1018,18 @@ const resolvePrefixes = (lines, ambiguousLines, hasKeys) => {
 __webpack_require__.d(__webpack_exports__, {
 Hn: function() { return /* binding */ ONE_RANGE_BYTES; },
 IY: function() { return /* binding */ rangesFromSamples; },
+WT: function() { return /* binding */ rangesStartingAt; },
 X6: function() { return /* binding */ BYTES_PER_SAMPLE; },
 hs: function() { return /* binding */ splitRanges; },
-wf: function() { return /* binding */ fitsOneRange; }
+wf: function() { return /* binding */ fitsOneRange; },
+yj: function() { return /* binding */ MAX_KEYS_IN_RANGE; }
 });
 var _keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
 
 const BYTES_PER_SAMPLE = 128 * 1024;
 const SAMPLES_PER_RANGE = 16;
 const ONE_RANGE_BYTES = 16 * 1024 * 1024;
+const MAX_KEYS_IN_RANGE = 100_000;
 const fitsOneRange = (statuses) => statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= ONE_RANGE_BYTES);
 const rangesFromSamples = (samples) => {
 	const step = SAMPLES_PER_RANGE * samples.length;
@@ -1034,6 +1037,9 @@ const rangesFromSamples = (samples) => {
 		.flat()
 		.sort()
 		.filter((_, index) => index % step === step - 1);
+	return rangesStartingAt(bounds);
+};
+const rangesStartingAt = (bounds) => {
 	const starts = [...new Set([_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.from, ...bounds])];
 	return starts.map((from, index) => ({ from, to: starts[index + 1] ?? _keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.to }));
 };
@@ -45256,4 +45262,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4bbed357d2ae2a6ba356d166a02144f20cf01eeb66a77ee3dbe7603b3f61e49e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '72d5ce6518534c36236fd35d2d3cdc3cc24bc294105717fc9b2aa994815bcd17') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4bbed357d2ae2a6ba356d166a02144f20cf01eeb66a77ee3dbe7603b3f61e49e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '72d5ce6518534c36236fd35d2d3cdc3cc24bc294105717fc9b2aa994815bcd17') throw new Error('etcd-deploy was updated during this run; run it again');

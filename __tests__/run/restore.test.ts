@@ -195,7 +195,7 @@ describe('restore-keys', () => {
     const state = { dbSize: 1 << 20, raft: { term: '2', index: '40' } }
     const cluster = { ...serving, statuses: statuses().map((status) => ({ ...status, ...state })) }
     const { restore, ...rest } = restorable(changed({}, { cluster }))
-    vi.spyOn(keys, 'servingMemberKeys').mockResolvedValue({} as never)
+    vi.spyOn(keys, 'servingMemberKeysIn').mockResolvedValue({} as never)
     vi.spyOn(keys, 'countKeysInRanges').mockResolvedValue([])
     vi.spyOn(compareKeys, 'surveyPrefixes').mockResolvedValue([
       {

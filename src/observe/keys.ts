@@ -3,7 +3,7 @@
  * Keys are read in pages (batches of limited size), and only one page is in memory.
  */
 import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys/keys.js'
-import { splitRanges } from '../cluster/keys/ranges.js'
+import { MAX_KEYS_IN_RANGE, rangesStartingAt, splitRanges } from '../cluster/keys/ranges.js'
 import { type StatusEntry, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/api/replies.js'
@@ -19,7 +19,7 @@ import {
 import { parseSnapshotStatus } from '../etcd/storage/data.js'
 import { authenticationInDatabase, membersInDatabase, readDatabase } from '../etcd/storage/database.js'
 import { minorOfDatabase } from '../etcd/storage/snapshot-file.js'
-import { Failure } from '../failure.js'
+import { Failure, RETRY } from '../failure.js'
 import { commandOnHost, passwordLine } from '../host/as-member.js'
 import { describeHost } from '../host/run-script.js'
 import { dataEtcdctl, type DataEtcdctl, MAX_ANSWER_BYTES, type ScratchEtcd } from '../host/scratch-member.js'
@@ -71,6 +71,12 @@ export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => {
 /** A compaction, and the writes behind it, wait for a whole transaction. */
 const MAX_CHEAP_RANGES = 16
 
+const withCheapRanges = (store: KeyStore, cheapRanges: readonly KeyRange[]): KeyStore => ({
+  ...store,
+  cheapRanges,
+  maxRanges: cheapRanges.length > 1 ? MAX_CHEAP_RANGES : store.maxRanges,
+})
+
 /**
  * Like `clusterKeys` for the member on a host, but a scan of the result blocks no write. Also returns the
  * member's status. Throws Failure.
@@ -84,11 +90,41 @@ export const servingMemberKeys = async (site: Site, clientUrl: string) => {
       what: `cannot read the keys of ${keys.name}`,
       where: keys.where,
       why: ranges.reason,
-      next: 'run again',
-      nextRun: {},
+      ...RETRY,
     })
-  const maxRanges = ranges.value.length > 1 ? MAX_CHEAP_RANGES : keys.maxRanges
-  return { status, keys: { ...keys, maxRanges, cheapRanges: ranges.value } }
+  return { status, keys: withCheapRanges(keys, ranges.value) }
+}
+
+/**
+ * Like `servingMemberKeys` for a scan of only `ranges`, which must not overlap. A sample reads the whole
+ * database file, so it is taken only if the ranges hold many keys. Throws Failure.
+ */
+export const servingMemberKeysIn = async (
+  site: Site,
+  clientUrl: string,
+  ranges: readonly KeyRange[],
+  snapshot: KeyStore,
+): Promise<KeyStore> => {
+  const cluster = clusterKeys(site, { endpoint: clientUrl })
+  // The snapshot comes first, because writes wait while the cluster counts.
+  if ((await hasFewKeys(snapshot, ranges)) && (await hasFewKeys(cluster, ranges))) return cluster
+  return servingMemberKeys(site, clientUrl).then(
+    ({ keys }) => keys,
+    // A restore must not depend on the sample. The snapshot is the next best guide, but lacks newer keys.
+    async () => withCheapRanges(cluster, await rangesOfSnapshot(snapshot, ranges)),
+  )
+}
+
+const hasFewKeys = async (store: KeyStore, ranges: readonly KeyRange[]): Promise<boolean> =>
+  (await countKeysInRanges(store, ranges)).reduce((sum, keys) => sum + keys, 0) <= MAX_KEYS_IN_RANGE
+
+const rangesOfSnapshot = async (snapshot: KeyStore, ranges: readonly KeyRange[]) => {
+  const sorted = ranges.toSorted((a, b) => (a.from < b.from ? -1 : 1))
+  const bounds = []
+  let keyCount = 0
+  for await (const { key } of scanKeys(snapshot, { ranges: sorted, withValues: false }))
+    if (++keyCount % MAX_PAGE_KEYS === 0) bounds.push(key)
+  return rangesStartingAt(bounds)
 }
 
 const stdoutOrThrow = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
@@ -113,7 +149,7 @@ const queryEndpointRow = async <T>(
   throw new Failure({ what: `${store.name} did not return its ${args[0]}`, where: store.where })
 }
 
-export const readStoreStatus = (store: KeyStore): Promise<StatusEntry> =>
+const readStoreStatus = (store: KeyStore): Promise<StatusEntry> =>
   queryEndpointRow(store, ['status'], parseEndpointStatus)
 
 export const listLeases = async (store: KeyStore): Promise<ReadonlySet<string>> =>
@@ -163,8 +199,7 @@ export const countKeysInRanges = async (
   return totals
 }
 
-export const countKeys = async (store: KeyStore): Promise<number> =>
-  (await countKeysInRanges(store, [ALL_KEYS]))[0]!
+const countKeys = async (store: KeyStore): Promise<number> => (await countKeysInRanges(store, [ALL_KEYS]))[0]!
 
 /** The limit on operations per transaction that scratch-member.sh sets for the temporary etcd. */
 const SNAPSHOT_MAX_TXN_OPS = 4096

@@ -15,6 +15,9 @@ const SAMPLES_PER_RANGE = 16
 /** A database up to this size has so few keys and bytes that all of it is one cheap range. */
 export const ONE_RANGE_BYTES = 16 * 1024 * 1024
 
+/** A database of `ONE_RANGE_BYTES` can hold this many keys, so they are cheap to count too. */
+export const MAX_KEYS_IN_RANGE = 100_000
+
 export const fitsOneRange = (
   statuses: readonly Partial<Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>>[],
 ): boolean => statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= ONE_RANGE_BYTES)
@@ -26,6 +29,11 @@ export const rangesFromSamples = (samples: readonly (readonly Bytes[])[]): reado
     .flat()
     .sort()
     .filter((_, index) => index % step === step - 1)
+  return rangesStartingAt(bounds)
+}
+
+/** Returns ranges that cover all keys, and are split at the sorted `bounds`. */
+export const rangesStartingAt = (bounds: readonly Bytes[]): readonly KeyRange[] => {
   const starts = [...new Set([ALL_KEYS.from, ...bounds])]
   return starts.map((from, index) => ({ from, to: starts[index + 1] ?? ALL_KEYS.to }))
 }

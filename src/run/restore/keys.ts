@@ -10,8 +10,8 @@ import { NOTHING_CHANGED } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { withScratchDir } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
-import { type KeyStores, surveyPrefixes } from '../../observe/compare-keys.js'
-import { countKeysInRanges, servingMemberKeys } from '../../observe/keys.js'
+import { surveyPrefixes } from '../../observe/compare-keys.js'
+import { countKeysInRanges, type KeyStore, servingMemberKeysIn } from '../../observe/keys.js'
 import {
   doAllMembersServe,
   planRestoreKeys,
@@ -115,15 +115,20 @@ const withOpenSnapshot = (
  * Compares the snapshot's keys with the cluster's under the prefixes in `restore-keys`. If a line of that
  * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns that line.
  */
-const compareRequestedKeys = async (stores: KeyStores, request: RestoreRequest) => {
+const compareRequestedKeys = async (
+  snapshot: KeyStore,
+  { site, member }: TargetHost,
+  request: RestoreRequest,
+) => {
   const { keys, unclear = [] } = request
   const candidates = candidatePrefixes(unclear)
-  const totals = await countKeysInRanges(stores.snapshot, candidates.map(prefixRange))
+  const totals = await countKeysInRanges(snapshot, candidates.map(prefixRange))
   const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
   const { prefixes, unresolvedLines } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
-  const surveys =
-    unresolvedLines.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), request)
-  return { unresolvedLines, surveys }
+  const compared = unresolvedLines.length > 0 ? [] : widestPrefixes(prefixes)
+  const cluster = await servingMemberKeysIn(site, member.clientUrl, compared.map(prefixRange), snapshot)
+  const stores = { snapshot, cluster }
+  return { stores, unresolvedLines, surveys: await surveyPrefixes(stores, compared, request) }
 }
 
 /**
@@ -139,10 +144,9 @@ const planAndWriteKeys = async (
   const { desired } = run
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
-  const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', async () => {
-    const stores = { snapshot: keys, cluster: (await servingMemberKeys(site, member.clientUrl)).keys }
-    return { stores, ...(await compareRequestedKeys(stores, desired.restore!)) }
-  })
+  const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', () =>
+    compareRequestedKeys(keys, { member, site }, desired.restore!),
+  )
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
     prefix,
     onlyInCluster: added,
