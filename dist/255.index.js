@@ -2226,7 +2226,7 @@ const waitForCluster = async (engine, except, what, soak = true) => {
 };
 const COMPARE_ATTEMPTS = 4;
 const DATABASE_FULL = /database space exceeded/;
-const requireSameData = async (engine, when, compare = 'if all are healthy') => {
+const requireSameData = async (engine, when, earlier) => {
 	const { driver, policy } = engine;
 	enterPhase(engine, '', 'compare data');
 	let why = '';
@@ -2239,9 +2239,9 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 		try {
 			const { view } = await observe(engine);
 			const unhealthy = unhealthyMembers(engine, view, undefined);
-			if (unhealthy.length > 0 && remainingMembers(engine).length > 0 && compare !== 'always') {
+			if (unhealthy.length > 0 && remainingMembers(engine).length > 0 && earlier === undefined) {
 				driver.say(`the data is compared once all members are healthy (${describeUnhealthy(unhealthy)})`);
-				return false;
+				return 'postponed';
 			}
 			const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []));
 			const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal));
@@ -2252,12 +2252,13 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 			}
 			const missing = view.members.find(({ name }) => !compared.matching?.includes(name));
 			if (!missing)
-				return true;
+				return 'same';
 			why = compared.unknown ?? compared.unread ?? `${missing.name}: ${missing.reason || 'it has no status'}`;
 			if (DATABASE_FULL.test(why)) {
 				// The change may be what frees the space.
-				engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`);
-				return false;
+				if (earlier !== 'too full')
+					engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`);
+				return 'too full';
 			}
 		}
 		catch (error) {
@@ -2273,20 +2274,22 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 	});
 };
 const compareDataThenTakeTurns = async (engine, when, takeTurn) => {
-	let isCompared = await requireSameData(engine, when);
+	let comparison = await requireSameData(engine, when);
 	await takeTurns(engine, async (turn) => {
 		const { member, unhealthy, unhealthyReasons } = turn;
 		const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`;
-		if (unhealthy.length === 0)
-			isCompared ||= await requireSameData(engine, `before ${member} was touched`, 'always');
-		else if (isCompared)
+		if (unhealthy.length === 0) {
+			if (comparison !== 'same')
+				comparison = await requireSameData(engine, `before ${member} was touched`, comparison);
+		}
+		else if (comparison === 'same')
 			engine.driver.say(orderNote);
 		else
 			engine.listener.checkSkipped?.(`the members' data was not compared before the restart of ${member}: ${orderNote}`);
 		await takeTurn(turn);
 		// A member that was down may come back with different data.
-		if (unhealthy.length > 0)
-			isCompared = false;
+		if (unhealthy.length > 0 && comparison === 'same')
+			comparison = 'postponed';
 	});
 };
 
@@ -5090,12 +5093,16 @@ const takePlannedSnapshots = async (items, context) => {
 			context.record.snapshot({ ...taken, copy });
 	}
 };
+const comparedInTrialStart = ({ stages }) => {
+	const restored = (0,stage/* membersIn */.Jp)(stages, 'restore-prove');
+	return restored.length > 1 ? restored : undefined;
+};
 const requireSameDataAsOthers = async ({ desired, observed, hosts, plan, signal }, { member: { name }, site: sourceSite }) => {
 	const { source: earlierComparison } = observed;
 	if (earlierComparison)
 		return earlierComparison;
-	const restored = (0,stage/* membersIn */.Jp)(plan.stages, 'restore-prove');
-	if (restored.length > 1)
+	const restored = comparedInTrialStart(plan);
+	if (restored)
 		return { kind: 'same', members: restored };
 	const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 	// After a restore, `observed` is about the cluster that is gone.
@@ -5153,8 +5160,9 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierR
 		context.detail(`snapshot of ${taken.member}: ${taken.size} bytes`);
 	else
 		context.notice(`snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`);
+	const when = comparedInTrialStart(context.plan) ? ' before the restored cluster accepted clients' : '';
 	if (taken.comparedWith.length > 0)
-		context.detail(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`);
+		context.detail(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}${when}`);
 	// A single member has no other to compare with, so its skipped checks appear only in the final message.
 	const hasOtherMembers = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1;
 	const report = hasOtherMembers ? context.warn : context.debug;
@@ -13488,4 +13496,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '72d5ce6518534c36236fd35d2d3cdc3cc24bc294105717fc9b2aa994815bcd17') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd873549cd6d16fc3b9a493656ec5f049276cd8d874ccdfee874000b7010530d8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12524,4 +12524,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '72d5ce6518534c36236fd35d2d3cdc3cc24bc294105717fc9b2aa994815bcd17') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd873549cd6d16fc3b9a493656ec5f049276cd8d874ccdfee874000b7010530d8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -38,7 +38,9 @@ const rolling = (answers: readonly (string | CommandResult)[]) => {
     writeGap: () => undefined,
     say: () => {},
   })
-  return { go: () => go({ compareData }), calls }
+  const skipped: string[] = []
+  const listener = { checkSkipped: (text: string) => void skipped.push(text) }
+  return { go: () => go({ compareData }, {}, run.signal, listener), calls, skipped }
 }
 
 describe("a rolling restart's comparison of the members' data", () => {
@@ -65,5 +67,14 @@ describe("a rolling restart's comparison of the members' data", () => {
   it('does not block the change if an old release refuses reads because its database is full', async () => {
     const full = errorOutput('etcdserver: mvcc: database space exceeded')
     expect((await rolling(Array(3).fill(full)).go()).rolled).toHaveLength(3)
+  })
+
+  it('reports a database that stays too full at the start and the end, not before each member', async () => {
+    const { go, skipped } = rolling(Array(100).fill(errorOutput('etcdserver: mvcc: database space exceeded')))
+    await go()
+    expect(skipped.map((text) => text.split(':')[0])).toEqual([
+      "the members' data was not compared before the rolling restart",
+      "the members' data was not compared after the rolling restart",
+    ])
   })
 })

@@ -109,16 +109,18 @@ const COMPARE_ATTEMPTS = 4
 /** Before 3.5.7, a member above its quota rejects even a transaction that only reads (etcd PR 14884). */
 const DATABASE_FULL = /database space exceeded/
 
+type Comparison = 'same' | 'postponed' | 'too full'
+
 /**
- * Compares all keys of all members, with retries. Returns true if they match, and otherwise throws
- * RolloutFailure. Returns false without comparing if the database is too full to be read. Unless `compare` is
- * `always`, it also does so if a member is unhealthy and the remaining changes may still repair it.
+ * Compares all keys of all members, with retries, and throws RolloutFailure unless they match. Skips that if
+ * the database is too full to be read. Postpones it if a member is unhealthy and the remaining changes may
+ * still repair it, unless this call makes up for an `earlier` one.
  */
 export const requireSameData = async (
   engine: EngineState,
   when: string,
-  compare: 'if all are healthy' | 'always' = 'if all are healthy',
-): Promise<boolean> => {
+  earlier?: Exclude<Comparison, 'same'>,
+): Promise<Comparison> => {
   const { driver, policy } = engine
   enterPhase(engine, '', 'compare data')
   let why = ''
@@ -129,9 +131,9 @@ export const requireSameData = async (
     try {
       const { view } = await observe(engine)
       const unhealthy = unhealthyMembers(engine, view, undefined)
-      if (unhealthy.length > 0 && remainingMembers(engine).length > 0 && compare !== 'always') {
+      if (unhealthy.length > 0 && remainingMembers(engine).length > 0 && earlier === undefined) {
         driver.say(`the data is compared once all members are healthy (${describeUnhealthy(unhealthy)})`)
-        return false
+        return 'postponed'
       }
       const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []))
       const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal))
@@ -141,12 +143,13 @@ export const requireSameData = async (
         break
       }
       const missing = view.members.find(({ name }) => !compared.matching?.includes(name))
-      if (!missing) return true
+      if (!missing) return 'same'
       why = compared.unknown ?? compared.unread ?? `${missing.name}: ${missing.reason || 'it has no status'}`
       if (DATABASE_FULL.test(why)) {
         // The change may be what frees the space.
-        engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`)
-        return false
+        if (earlier !== 'too full')
+          engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`)
+        return 'too full'
       }
     } catch (error) {
       why = errorClause(error)
@@ -169,19 +172,20 @@ export const compareDataThenTakeTurns = async (
   when: string,
   takeTurn: (turn: Turn) => Promise<void>,
 ): Promise<void> => {
-  let isCompared = await requireSameData(engine, when)
+  let comparison = await requireSameData(engine, when)
   await takeTurns(engine, async (turn) => {
     const { member, unhealthy, unhealthyReasons } = turn
     const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`
-    if (unhealthy.length === 0)
-      isCompared ||= await requireSameData(engine, `before ${member} was touched`, 'always')
-    else if (isCompared) engine.driver.say(orderNote)
+    if (unhealthy.length === 0) {
+      if (comparison !== 'same')
+        comparison = await requireSameData(engine, `before ${member} was touched`, comparison)
+    } else if (comparison === 'same') engine.driver.say(orderNote)
     else
       engine.listener.checkSkipped?.(
         `the members' data was not compared before the restart of ${member}: ${orderNote}`,
       )
     await takeTurn(turn)
     // A member that was down may come back with different data.
-    if (unhealthy.length > 0) isCompared = false
+    if (unhealthy.length > 0 && comparison === 'same') comparison = 'postponed'
   })
 }

@@ -35,6 +35,11 @@ export const takePlannedSnapshots = async (
   }
 }
 
+const comparedInTrialStart = ({ stages }: ApplyContext['plan']): readonly string[] | undefined => {
+  const restored = membersIn(stages, 'restore-prove')
+  return restored.length > 1 ? restored : undefined
+}
+
 /**
  * Compares the data of a member with the other members' before its snapshot, and returns the result.
  * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
@@ -46,8 +51,8 @@ const requireSameDataAsOthers = async (
 ): Promise<SourceCompared> => {
   const { source: earlierComparison } = observed
   if (earlierComparison) return earlierComparison
-  const restored = membersIn(plan.stages, 'restore-prove')
-  if (restored.length > 1) return { kind: 'same', members: restored }
+  const restored = comparedInTrialStart(plan)
+  if (restored) return { kind: 'same', members: restored }
   const joining = membersIn(plan.stages, 'join')
   // After a restore, `observed` is about the cluster that is gone.
   const cluster = desired.operation === 'restore' ? undefined : observed.cluster
@@ -111,8 +116,9 @@ const takeAndLogSnapshot = async (
     context.notice(
       `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
     )
+  const when = comparedInTrialStart(context.plan) ? ' before the restored cluster accepted clients' : ''
   if (taken.comparedWith.length > 0)
-    context.detail(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
+    context.detail(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}${when}`)
   // A single member has no other to compare with, so its skipped checks appear only in the final message.
   const hasOtherMembers = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
   const report = hasOtherMembers ? context.warn : context.debug
