@@ -10738,7 +10738,7 @@ const showPlan = (run, observed, plan) => run.group('Plan', () => {
 	run.progress.recorded = undefined;
 	if (plan.kind === 'blocked')
 		throw (0,blocked/* blockedFailure */.Lg)(plan);
-	const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
+	const approved = (0,expected_plan/* approvedPlan */.XB)(run, observed, { plan, target });
 	if (!approved)
 		throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, desired);
 	return Promise.resolve(approved);
@@ -13355,7 +13355,7 @@ const publishAndCheckApproval = (situation, plan, resumed) => situation.run.grou
 	const { expectPlan } = desired;
 	const published = publishRestorePlan(situation, plan);
 	const isStillApproved = expectPlan === resumed?.digest && [undefined, situation.inputsDigest].includes(resumed.settings);
-	if (!isStillApproved && !(0,expected_plan/* approvedPlan */.X)(run, observed, { plan: published.plan, target: desired }))
+	if (!isStillApproved && !(0,expected_plan/* approvedPlan */.XB)(run, observed, { plan: published.plan, target: desired }))
 		throw (0,refused_digest/* refusedDigestFailure */.r)(published.plan, published.digest, desired);
 	await run.terminal?.checkNewHosts(run, published.plan, observed);
 	return { ...published, digest: expectPlan || published.digest };
@@ -13496,4 +13496,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd873549cd6d16fc3b9a493656ec5f049276cd8d874ccdfee874000b7010530d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -437,9 +437,9 @@ const withApprovedMembers = (run, proposal) => {
 		return { observed, planned: (0,decide/* planFrom */.MI)(run, observed) };
 	});
 	const choices = [proposal, ...others].filter(isReady);
-	if (mode === 'do')
-		return choices.find(({ observed, planned }) => (0,expected_plan/* approvedPlan */.X)(run, observed, planned)) ?? proposal;
-	run.progress.equivalentDigests = choices.map(({ observed, planned }) => (0,expected_plan/* digestOfRun */.R)(run, observed, planned));
+	if ((0,expected_plan/* checksExpectedPlan */.Xw)(run))
+		return choices.find(({ observed, planned }) => (0,expected_plan/* approvedPlan */.XB)(run, observed, planned)) ?? proposal;
+	run.progress.equivalentDigests = choices.map(({ observed, planned }) => (0,expected_plan/* digestOfRun */.Rg)(run, observed, planned));
 	return proposal;
 };
 const isReady = (choice) => choice.planned.plan.kind === 'ready';
@@ -726,4 +726,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd873549cd6d16fc3b9a493656ec5f049276cd8d874ccdfee874000b7010530d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');

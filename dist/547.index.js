@@ -503,7 +503,7 @@ const performAfterApproval = async (inputs, approval) => {
 	const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.request) : '';
 	const requested = (0,request/* assumedState */.K)(inputs.request, { confirm: givenConfirm });
 	const log = logWithoutRepeats(approval.ci);
-	const planning = start({ ...inputs, overrides: { confirm: givenConfirm, mode: 'plan' } }, log.first);
+	const planning = start({ ...inputs, overrides: { confirm: givenConfirm, mode: 'plan' }, precedesPrompt: true }, log.first);
 	if (requested.operation !== 'deploy')
 		await (0,operations/* performOperation */.R)(planning);
 	// `planOrFinishDeploy` returns true if it has finished the deploy itself, because there was nothing to ask.
@@ -2367,4 +2367,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd873549cd6d16fc3b9a493656ec5f049276cd8d874ccdfee874000b7010530d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -599,7 +599,8 @@ const decideNextStep = (run, observed, previous, proposal = planFrom(run, observ
 	// If a plan is refused after a change, the CLI may show that plan itself and ask for approval again.
 	const isShownByCli = run.inputs.promptsOnNewPlan === true && run.progress.changed;
 	if (previous === undefined) {
-		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
+		// `expect-plan` applies to the plan that follows the cleanup.
+		const approved = startsWithCleanup ? plan : (0,expected_plan/* approvedPlan */.XB)(run, observed, { plan, target });
 		const digest = !approved && isShownByCli ? '' : publishPlan(run, observed, { ...proposal, plan: approved ?? plan });
 		if (!approved)
 			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, runDesired);
@@ -667,7 +668,7 @@ const publishPlan = (run, observed, proposal) => {
 		ci.warning(warning);
 	for (const line of (0,lines/* planDetailLines */.WV)(plan))
 		print(line);
-	const digest = (0,expected_plan/* digestOfRun */.R)(run, observed, { plan, target });
+	const digest = (0,expected_plan/* digestOfRun */.Rg)(run, observed, { plan, target });
 	progress.planDigest = digest;
 	print(`plan digest: ${digest}`);
 	return digest;
@@ -682,8 +683,9 @@ const publishPlan = (run, observed, proposal) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  X: function() { return /* binding */ approvedPlan; },
-  R: function() { return /* binding */ digestOfRun; }
+  XB: function() { return /* binding */ approvedPlan; },
+  Xw: function() { return /* binding */ checksExpectedPlan; },
+  Rg: function() { return /* binding */ digestOfRun; }
 });
 
 var package_0 = __webpack_require__(8330);
@@ -734,9 +736,10 @@ var plan_users = __webpack_require__(28112);
 
 
 const digestOfRun = ({ inputs, desired }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { runDesired: (0,request/* withLayouts */.E)(desired), hosts }, digestOrigin(inputs.request, package_0/* version */.rE));
+const checksExpectedPlan = ({ desired, inputs }) => desired.expectPlan !== '' && (desired.mode === 'do' || inputs.precedesPrompt === true);
 const approvedPlan = (run, observed, planned) => {
 	const desired = (0,request/* withLayouts */.E)(run.desired);
-	if (desired.mode === 'plan' || desired.expectPlan === '')
+	if (!checksExpectedPlan(run))
 		return planned.plan;
 	const allowedDeletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
 		deletionsApprovedWithoutPasswords(run, observed);
@@ -1283,4 +1286,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd873549cd6d16fc3b9a493656ec5f049276cd8d874ccdfee874000b7010530d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -18,8 +18,7 @@ const AFTER = running('3.6.14', '3.6.13', '3.6.13')
 const FIRST_RESULTS = { changed: true, skippedChecks: ['a check'], downtimeMs: 7 } satisfies Partial<Progress>
 
 /** Deploys a change whose first plan cannot show the rest, and answers yes to every question. */
-const deployInTwoParts = async () => {
-  const lines: string[] = []
+const deployInTwoParts = async (expectPlan = '', lines: string[] = []) => {
   const runs: Run[] = []
   let observed = BEFORE
   const decide = (run: Run, previous?: Decision): Decision => {
@@ -54,7 +53,7 @@ const deployInTwoParts = async () => {
     return runs.at(-1)!
   }
   const prompt = () => (lines.push('QUESTION'), Promise.resolve('y'))
-  const inputs = { request: requestOf(w.desired) } as Inputs
+  const inputs = { request: requestOf({ ...w.desired, expectPlan }) } as Inputs
   await performAfterApproval(inputs, { ci, clusterName: 'prod', setByInvocation: [], prompt, start })
   return { lines, reported: runs.at(-1)!.progress }
 }
@@ -73,4 +72,20 @@ it('reports the results from before the second question, with the second plan', 
   const { lines, reported } = await deployInTwoParts()
   expect(reported).toMatchObject(FIRST_RESULTS)
   expect(`plan digest: ${reported.planDigest}`).toBe(lines.findLast((line) => line.startsWith('plan digest')))
+})
+
+it('refuses a wrong expect-plan without asking, and asks about the right one', async () => {
+  const [first, second] = (await deployInTwoParts()).lines.flatMap(
+    (line) => /^plan digest: (.*)/.exec(line)?.[1] ?? [],
+  )
+  const lines: string[] = []
+  await expect(deployInTwoParts(second, lines)).rejects.toThrow(
+    'the plan is not the one that expect-plan names',
+  )
+  expect(lines).not.toContain('QUESTION')
+  // A digest approves only the first part.
+  await expect(deployInTwoParts(first, lines)).rejects.toThrow(
+    'the next step has changes that are not in the plan',
+  )
+  expect(lines).toContain('QUESTION')
 })

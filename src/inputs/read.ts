@@ -266,6 +266,8 @@ export interface Inputs {
   readonly clusterName?: string
   /** If this run refuses a plan after a change, the CLI shows that plan and asks again. */
   readonly promptsOnNewPlan?: boolean
+  /** This run only plans, but the CLI then asks whether to apply its plan. */
+  readonly precedesPrompt?: boolean
   readonly warnings: readonly string[]
 }
 

@@ -54,7 +54,10 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.request) : ''
   const requested = assumedState(inputs.request, { confirm: givenConfirm })
   const log = logWithoutRepeats(approval.ci)
-  const planning = start({ ...inputs, overrides: { confirm: givenConfirm, mode: 'plan' } }, log.first)
+  const planning = start(
+    { ...inputs, overrides: { confirm: givenConfirm, mode: 'plan' }, precedesPrompt: true },
+    log.first,
+  )
   if (requested.operation !== 'deploy') await performOperation(planning)
   // `planOrFinishDeploy` returns true if it has finished the deploy itself, because there was nothing to ask.
   else if (await (await loadDeploy()).planOrFinishDeploy(planning, () => start(inputs, log.second))) return

@@ -83,7 +83,8 @@ export const decideNextStep = (
   // If a plan is refused after a change, the CLI may show that plan itself and ask for approval again.
   const isShownByCli = run.inputs.promptsOnNewPlan === true && run.progress.changed
   if (previous === undefined) {
-    const approved = approvedPlan(run, observed, { plan, target })
+    // `expect-plan` applies to the plan that follows the cleanup.
+    const approved = startsWithCleanup ? plan : approvedPlan(run, observed, { plan, target })
     const digest =
       !approved && isShownByCli ? '' : publishPlan(run, observed, { ...proposal, plan: approved ?? plan })
     if (!approved) throw refusedDigestFailure(plan, digest, runDesired)

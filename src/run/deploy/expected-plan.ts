@@ -26,13 +26,17 @@ export const digestOfRun = (
 ): string =>
   planDigest(plan, target, { runDesired: withLayouts(desired), hosts }, digestOrigin(inputs.request, version))
 
+/** A plan ignores `expect-plan`, unless the CLI would go on to ask about a plan that it must refuse. */
+export const checksExpectedPlan = ({ desired, inputs }: Run): boolean =>
+  desired.expectPlan !== '' && (desired.mode === 'do' || inputs.precedesPrompt === true)
+
 /**
  * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
- * other work. A run that only plans, or has no `expect-plan`, gets its whole plan.
+ * other work. A run that does not check `expect-plan` gets its whole plan.
  */
 export const approvedPlan = (run: Run, observed: Observed, planned: Planned): ReadyPlan | undefined => {
   const desired = withLayouts(run.desired)
-  if (desired.mode === 'plan' || desired.expectPlan === '') return planned.plan
+  if (!checksExpectedPlan(run)) return planned.plan
   const allowedDeletions =
     approvedDeletions(desired.expectPlan, planned, desired, observed) ??
     deletionsApprovedWithoutPasswords(run, observed)

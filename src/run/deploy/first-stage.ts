@@ -8,7 +8,7 @@ import type { ReadyPlan } from '../../plan/plan.js'
 import type { PlanWithTarget } from '../../plan/step.js'
 import type { Run } from '../run.js'
 import { type Decision, planFrom } from './decide.js'
-import { approvedPlan, digestOfRun } from './expected-plan.js'
+import { approvedPlan, checksExpectedPlan, digestOfRun } from './expected-plan.js'
 
 /** A plan that is not approved yet, and the facts that it was made from. */
 export interface ObservedPlan {
@@ -37,7 +37,7 @@ export const withApprovedMembers = (run: Run, proposal: ObservedPlan): ObservedP
     return { observed, planned: planFrom(run, observed) }
   })
   const choices = [proposal, ...others].filter(isReady)
-  if (mode === 'do')
+  if (checksExpectedPlan(run))
     return choices.find(({ observed, planned }) => approvedPlan(run, observed, planned)) ?? proposal
   run.progress.equivalentDigests = choices.map(({ observed, planned }) => digestOfRun(run, observed, planned))
   return proposal
