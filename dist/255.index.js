@@ -5061,7 +5061,7 @@ const comparisonOfSource = (source, compared) => {
 	};
 };
 
-var space = __webpack_require__(33800);
+var space = __webpack_require__(51075);
 var v2_keys = __webpack_require__(29126);
 var live = __webpack_require__(9159);
 ;// CONCATENATED MODULE: ./src/apply/stages/snapshot.ts
@@ -7467,7 +7467,9 @@ const releaseChangeFindings = ({ desired, observed: { hosts } }, host, snapshot)
 	}));
 };
 
+var copies = __webpack_require__(54988);
 ;// CONCATENATED MODULE: ./src/plan/restore/space.ts
+
 
 
 
@@ -7497,11 +7499,9 @@ const restoreSpaceFindings = (situation, member, { size }, installsRelease) => {
 	// The new data of an interrupted restore is deleted first, so it counts as free.
 	const leftoverBytes = situation.hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0;
 	const why = 'the new data is built beside the old';
-	const walDir = host.walDir ? { path: (0,cluster_paths/* walDirFlag */.iE)(layout), fact: host.walDir } : undefined;
-	const dataDir = { path: layout.dataDir, fact: host.dataDir };
 	const newData = [
-		{ ...dataDir, bytes: size - leftoverBytes, why },
-		{ ...(walDir ?? dataDir), bytes: (0,cluster_sizes/* spaceForScratch */.kM)(0), why },
+		{ path: layout.dataDir, fact: host.dataDir, bytes: size - leftoverBytes, why },
+		{ ...(0,copies/* directoryOfWal */.FX)(layout, host), bytes: (0,cluster_sizes/* spaceForScratch */.kM)(0), why },
 	];
 	const { file, etcd } = temporaryCopies(host, size);
 	const isResumed = (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined;
@@ -13496,4 +13496,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '095dd4ebd610f2884281a1ffedebf56eacea860f6a3261155ec2fc76f62a119d') throw new Error('etcd-deploy was updated during this run; run it again');

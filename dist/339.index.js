@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '095dd4ebd610f2884281a1ffedebf56eacea860f6a3261155ec2fc76f62a119d') throw new Error('etcd-deploy was updated during this run; run it again');

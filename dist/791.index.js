@@ -1720,7 +1720,7 @@ var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
 var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
-var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33800);
+var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51075);
 var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
 var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
 var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
@@ -3113,7 +3113,7 @@ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
 var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
 var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33800);
+var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
 var _state_database_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(20460);
 var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
 var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
@@ -3872,7 +3872,7 @@ const REQUIREMENT_CHECKS = [
 	fapolicydCheck,
 ];
 
-var space = __webpack_require__(33800);
+var space = __webpack_require__(51075);
 ;// CONCATENATED MODULE: ./src/plan/checks/checks.ts
 /*
  * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
@@ -6274,20 +6274,27 @@ var environment = __webpack_require__(42204);
 var identity = __webpack_require__(61591);
 var links = __webpack_require__(19180);
 var sizes = __webpack_require__(49024);
+var copies = __webpack_require__(54988);
 ;// CONCATENATED MODULE: ./src/plan/checks/member-copies.ts
 
 
 const databaseAndWal = (layout, host, dbSize, why) => {
 	const database = { path: layout.dataDir, fact: host.dataDir, bytes: dbSize, why };
-	const walDir = host.walDir ? { path: (0,paths/* walDirFlag */.iE)(layout), fact: host.walDir } : database;
-	return { database, wal: { ...walDir, bytes: sizes/* WAL_AT_START */.mJ, why } };
+	return { database, wal: { ...(0,copies/* directoryOfWal */.FX)(layout, host), bytes: sizes/* WAL_AT_START */.mJ, why } };
 };
+const mountPointOfSource = (layout, host, from) => 
+// This WAL has arrived with the data, if the data moves too.
+from === `${layout.dataDir}/member/wal`
+	? host.dataDir.mount?.point
+	: host.unitDataMounts?.find(({ path }) => path === from)?.point;
 const copiesOfMove = (layout, host, dbSize, moves) => {
 	const { database, wal } = databaseAndWal(layout, host, dbSize, "it gets a copy of the member's data");
 	const copies = moves.flatMap(([from, to]) => {
 		const isDatabase = to === `${layout.dataDir}/member`;
 		const point = (isDatabase ? database : wal).fact?.mount?.point ?? '/';
-		if (point === '/' || from.startsWith(`${point}/`))
+		const sourcePoint = mountPointOfSource(layout, host, from);
+		const isRename = sourcePoint ? sourcePoint === point : point === '/' || from.startsWith(`${point}/`);
+		if (isRename)
 			return [];
 		return isDatabase ? [database, { ...database, bytes: wal.bytes }] : [wal];
 	});
@@ -10794,7 +10801,7 @@ var identity = __webpack_require__(61591);
 var issuer_change = __webpack_require__(35163);
 var links = __webpack_require__(19180);
 var plain_listeners = __webpack_require__(89757);
-var space = __webpack_require__(33800);
+var space = __webpack_require__(51075);
 var differences_differences = __webpack_require__(30612);
 var plan_findings = __webpack_require__(77913);
 var choose_cluster = __webpack_require__(51394);
@@ -16272,4 +16279,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b7d0eccfaa713ca96d5e87f5c4f83f59dc733bcfa91a551e3f6f9d12e04c6ccd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '095dd4ebd610f2884281a1ffedebf56eacea860f6a3261155ec2fc76f62a119d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -119,6 +119,8 @@ export interface HostObserved extends HostHistory {
   readonly hasMemberData: boolean
   /** The size of the database file in the data directory, which a stopped member cannot report. */
   readonly databaseBytes?: number
+  /** The mount points of the data and WAL that its unit names, unless they are in the requested directories. */
+  readonly unitDataMounts?: readonly { readonly path: string; readonly point: string }[]
   /** Directories that its unit names, and that hold data; absent if its service runs, or has no unit. */
   readonly stoppedUnitDataDirs?: readonly string[]
   /** The cluster and member that the data belongs to; absent if the WAL is missing or unreadable. */

@@ -252,7 +252,11 @@ const parseDirectories = (
     }
   }
   const [unmounted] = values('unmounted-snapshots')
+  const unitDataMounts = [...storage].flatMap(([path, { mount }]) =>
+    mount && path.startsWith('/') ? [{ path, point: mount.point }] : [],
+  )
   return {
+    ...(unitDataMounts.length > 0 && { unitDataMounts }),
     dataDir: directory('data', layout.dataDir),
     walDir: layout.walDir === '' ? undefined : directory('wal', layout.walDir),
     binDir: directory('bin', layout.binDir),

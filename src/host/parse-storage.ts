@@ -20,7 +20,7 @@ type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes' | 
 
 /**
  * Parses the rows of sh/facts/mount-of.sh and storage.sh into the mount and free space of each directory, by
- * its label. Leaves out malformed values, and all free space unless each label has its row.
+ * its label. Leaves out malformed values, and all free space unless each of `labels` has its row.
  */
 export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
   const mountsById = new Map(
@@ -32,7 +32,7 @@ export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): S
   const mountIds = new Map(mounts.map(([label, id]) => [label, id]))
   const hasAllRows = storage.length === labels.length
   return new Map(
-    labels.map((label, index) => {
+    [...new Set([...labels, ...mountIds.keys()])].map((label = '', index) => {
       const mount = mountsById.get(mountIds.get(label) ?? '')
       const free = hasAllRows ? parseFreeSpace(storage[index]?.[0] ?? '') : {}
       return [label, { ...free, ...(mount === undefined ? {} : { mount }) }]

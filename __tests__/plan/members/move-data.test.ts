@@ -90,6 +90,23 @@ describe('a move of member data to other directories', () => {
     expect(findingsOf(plan)).toEqual(Array(refusals).fill(finding('no-space', w.names[2]!, '320 MiB')))
   })
 
+  it.each([
+    ['a disk onto the root file system', '/old', '/', 1],
+    ['a disk that is mounted inside the destination disk', '/fast/old', '/fast', 1],
+    ['a link onto the disk that it leads to', '/fast', '/fast', 0],
+  ])('budgets a move of the WAL from %s', (_, sourcePoint, point, refusals) => {
+    const from = sourcePoint === point ? '/old' : sourcePoint
+    const { hosts, ...observed } = observedIn(DATA, `${from}/etcd`)
+    const mount = { device: '9:9', point, type: 'ext4', noexec: false }
+    const walDir = { ...hosts[2]!.dataDir, availableBytes: 319 * 1024 ** 2, mount }
+    const unitDataMounts = [{ path: `${from}/etcd/wal`, point: sourcePoint }]
+    const plan = planOf(
+      { ...observed, hosts: hosts.with(2, { ...hosts[2]!, walDir, unitDataMounts }) },
+      toFast,
+    )
+    expect(findingsOf(plan)).toEqual(Array(refusals).fill(finding('no-space', w.names[2]!, '320 MiB')))
+  })
+
   it('is refused if a host cannot run commands as the service user', () => {
     const { hosts, ...observed } = observedIn(DATA, '')
     const bare = { ...hosts[2]!, capabilities: { lacks: ['runuser', 'setpriv'], closed: [] } }

@@ -2,8 +2,10 @@
  * The budget for copies of the database, such as snapshots and restored data. It adds up the copies that
  * exist at the same time on each file system, and leaves the member its reserve.
  */
+import type { Layout } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import { walDirFlag } from '../../cluster/paths.js'
 import { memberReserve, WAL_AT_START } from '../../cluster/sizes.js'
 
 const MIB = 1024 * 1024
@@ -26,6 +28,10 @@ export interface Copies {
   /** Leaves only the space without which etcd exits, for work that a low disk must not block. */
   readonly mayUseReserve?: boolean
 }
+
+/** Without `wal-dir`, the WAL is in the data directory. */
+export const directoryOfWal = (layout: Layout, host: HostObserved): Pick<DataCopy, 'path' | 'fact'> =>
+  host.walDir ? { path: walDirFlag(layout), fact: host.walDir } : { path: layout.dataDir, fact: host.dataDir }
 
 /** The database may grow before it is copied, and other programs may use the same disk. */
 const MARGIN_BYTES = 64 * MIB

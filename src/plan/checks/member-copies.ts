@@ -1,16 +1,22 @@
 /** The copies of a member's own directories that `move-data` and `force-new-cluster` make. */
 import type { Layout } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { type DirectoryMove, walDirFlag } from '../../cluster/paths.js'
+import { type DirectoryMove } from '../../cluster/paths.js'
 import { WAL_AT_START } from '../../cluster/sizes.js'
-import type { Copies, DataCopy } from './copies.js'
+import { type Copies, type DataCopy, directoryOfWal } from './copies.js'
 
 /** The size of the WAL is not observed. Every member has two segments, and the reserve covers others. */
 const databaseAndWal = (layout: Layout, host: HostObserved, dbSize: number, why: string) => {
   const database: DataCopy = { path: layout.dataDir, fact: host.dataDir, bytes: dbSize, why }
-  const walDir = host.walDir ? { path: walDirFlag(layout), fact: host.walDir } : database
-  return { database, wal: { ...walDir, bytes: WAL_AT_START, why } }
+  return { database, wal: { ...directoryOfWal(layout, host), bytes: WAL_AT_START, why } }
 }
+
+/** Returns the mount point of a directory that moves; undefined if it was not observed. */
+const mountPointOfSource = (layout: Layout, host: HostObserved, from: string): string | undefined =>
+  // This WAL has arrived with the data, if the data moves too.
+  from === `${layout.dataDir}/member/wal`
+    ? host.dataDir.mount?.point
+    : host.unitDataMounts?.find(({ path }) => path === from)?.point
 
 /** A move within one mount is a rename, so only a source outside the destination's mount counts. */
 export const copiesOfMove = (
@@ -23,7 +29,9 @@ export const copiesOfMove = (
   const copies = moves.flatMap(([from, to]) => {
     const isDatabase = to === `${layout.dataDir}/member`
     const point = (isDatabase ? database : wal).fact?.mount?.point ?? '/'
-    if (point === '/' || from.startsWith(`${point}/`)) return []
+    const sourcePoint = mountPointOfSource(layout, host, from)
+    const isRename = sourcePoint ? sourcePoint === point : point === '/' || from.startsWith(`${point}/`)
+    if (isRename) return []
     return isDatabase ? [database, { ...database, bytes: wal.bytes }] : [wal]
   })
   return { steps: [copies], dbSize }

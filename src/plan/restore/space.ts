@@ -4,9 +4,9 @@ import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { SCRATCH_PARENT, walDirFlag } from '../../cluster/paths.js'
+import { SCRATCH_PARENT } from '../../cluster/paths.js'
 import { spaceForScratch, spaceForSnapshot } from '../../cluster/sizes.js'
-import type { Copies, DataCopy } from '../checks/copies.js'
+import { type Copies, type DataCopy, directoryOfWal } from '../checks/copies.js'
 import { type HostTask, shortages } from '../checks/space.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
@@ -55,11 +55,9 @@ export const restoreSpaceFindings = (
   // The new data of an interrupted restore is deleted first, so it counts as free.
   const leftoverBytes = situation.hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0
   const why = 'the new data is built beside the old'
-  const walDir = host.walDir ? { path: walDirFlag(layout), fact: host.walDir } : undefined
-  const dataDir = { path: layout.dataDir, fact: host.dataDir }
   const newData: readonly DataCopy[] = [
-    { ...dataDir, bytes: size - leftoverBytes, why },
-    { ...(walDir ?? dataDir), bytes: spaceForScratch(0), why },
+    { path: layout.dataDir, fact: host.dataDir, bytes: size - leftoverBytes, why },
+    { ...directoryOfWal(layout, host), bytes: spaceForScratch(0), why },
   ]
   const { file, etcd } = temporaryCopies(host, size)
   const isResumed = uncommittedRestore(situation) !== undefined

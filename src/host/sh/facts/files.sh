@@ -7,6 +7,7 @@
 # - `unconfirmed`: a change can still be rolled back. `moving`: that change moves the data.
 # - `folder PATH`: an existing directory of etcd's data or WAL
 # - `dir LABEL WRITABLE EMPTY` and `mount LABEL MOUNT-ID` for each configured directory
+# - `mount PATH MOUNT-ID` for the data and the WAL that the unit names, if they are in other directories
 # - `entry LABEL NAME`: up to five names in data-dir and in wal-dir
 # - `unmounted MOUNT-POINT`, `unmounted-snapshots MOUNT-POINT`: /etc/fstab has a disk for the data or for the
 #   snapshots that is not mounted
@@ -73,6 +74,14 @@ for label in data wal bin ca unit temp state snapshot; do
   report_mount_id "$label" 9<"$nearest_dir"
   set -- "$@" "$nearest_dir"
 done
+# A move of the data is a copy only if it leaves its mount.
+[ ! -f "$unit" ] || while read -r flag _; do
+  case $flag in
+    "--data-dir=$data_dir" | "--wal-dir=$wal_dir/wal") continue ;;
+    --data-dir=/*) path=${flag#*=}/member ;; --wal-dir=/*) path=${flag#*=} ;; *) continue ;;
+  esac
+  [ ! -d "$path" ] || report_mount_id "$path" 9<"$path"
+done <"$unit"
 . facts/storage.sh
 . lib/unmounted.sh
 print_unmounted "unmounted$tab" "$data_dir" "$wal_dir"
