@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '095dd4ebd610f2884281a1ffedebf56eacea860f6a3261155ec2fc76f62a119d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');

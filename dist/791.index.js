@@ -332,7 +332,7 @@ const withChecksumChanges = (host, checksumChanges) => {
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, caPaths) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .d)(checksumChanges, caPaths) ?? host.caChangedSince,
 	};
 };
 const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
@@ -16279,4 +16279,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '095dd4ebd610f2884281a1ffedebf56eacea860f6a3261155ec2fc76f62a119d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20,7 +20,9 @@ describe("by its timestamps, a member's file without a recorded checksum", () =>
     ['has changed if an older file was copied over it', { ...RELABELLED, modified: 500 }, OLD, true, true],
     ['is judged by its ctime without a creation time', { ...RELABELLED, created: NaN }, OLD, true, true],
   ])('%s', (_, file, directory, isFirst, expected) =>
-    expect(changedByTimestamps(file, directory, { time: 1000, isFirstSinceBoot: isFirst })).toBe(expected),
+    expect(changedByTimestamps(file, directory, { loadedBy: 1000, isFirstSinceBoot: isFirst })).toBe(
+      expected,
+    ),
   )
 })
 

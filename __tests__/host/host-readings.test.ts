@@ -1,14 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
+import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
@@ -313,7 +305,7 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     const { caFiles } = await read()
     expect(caFiles).toMatchObject(ok({ newer: [], hasChanged: false }))
     expect(caFiles?.ok && Math.abs(caFiles.value.etcdStartedAt.getTime() - Date.now())).toBeLessThan(60_000)
-    stub('stat', `case $* in *%Z*) echo ${Math.round(Date.now() / 1000) + 60} ;; esac`)
+    stub('stat', `case $* in *9Z*) echo ${Math.round(Date.now() / 1000) + 60} ;; esac`)
     expect((await read()).caFiles).toMatchObject(
       ok({ newer: [`${cwd}/ca.pem`, 'peer-ca.pem'], hasChanged: undefined }),
     )
@@ -327,11 +319,10 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     'with Type=%s and readiness %i ms after a CA file was written, list %j',
     async ([type, offsetMs, newer], context) => {
       const flags = ['--data-dir=@/data', '--peer-trusted-ca-file=peer-ca.pem']
-      const { read, stub, unit, cwd } = await holder(context, { flags, before: 'touch peer-ca.pem' })
+      const { read, stub, unit } = await holder(context, { flags, before: 'touch peer-ca.pem' })
       const { caFiles } = await read()
       const writtenMs = (caFiles?.ok ? caFiles.value.etcdStartedAt.getTime() : NaN) + 1500
-      stub('stat', `echo ${Math.floor(writtenMs / 1000)}`)
-      utimesSync(join(cwd, 'peer-ca.pem'), 0, new Date(writtenMs))
+      stub('stat', `echo ${(writtenMs / 1000).toFixed(9)}`)
       const ready = new Date(writtenMs + offsetMs).toISOString().replace('T', ' ').replace('Z', '000 UTC')
       unit(`Type=${type}`, `ActiveEnterTimestamp=Sat ${ready}`)
       expect((await read()).caFiles).toMatchObject(ok({ newer, wasWritten: newer.length > 0 }))

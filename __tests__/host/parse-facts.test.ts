@@ -332,14 +332,14 @@ describe("parsing a host's facts", () => {
 
   it.each([
     ['before the process started', '990', '1000', false],
-    ['at about the time the process started', '1002', '1000', false],
-    ['after the process started', '1003', '1000', true],
-  ])('decides whether the process has a stale CA if the file changed %s', (_name, changed, born, since) => {
+    ['just before the process had read it', '1002.4', '1002.5', false],
+    ['just after the process had read it', '1002.6', '1002.5', true],
+  ])('decides whether the process has a stale CA if the file changed %s', (_name, changed, time, since) => {
     const running = ['process', '77', coded('etcd')]
     const ca = ['stat', '644', 'root', 'regular file', `${layout.caDir}/ca.pem`, changed]
-    expect(parse(running, ['born', born], ca).process?.caChangedSince).toBe(since)
+    expect(parse(running, ['loaded-by', time], ca).process?.caChangedSince).toBe(since)
     expect(parse(running, ca).process).not.toHaveProperty('caChangedSince')
-    expect(parse(running, ['born', born]).process).not.toHaveProperty('caChangedSince')
+    expect(parse(running, ['loaded-by', time]).process).not.toHaveProperty('caChangedSince')
   })
 
   it.each([

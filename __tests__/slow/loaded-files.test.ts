@@ -1,5 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process'
-import { appendFileSync, existsSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseFacts } from '../../src/host/parse-facts.js'
@@ -39,7 +39,7 @@ beforeEach(() => {
   for (const path of ['stub', 'ssl', 'state', 'units/kv.service.d', 'units/service.d'])
     mkdirSync(at(path), { recursive: true })
   for (const path of [UNIT, DROP_IN, CA]) writeFileSync(at(path), `# ${path}\n`)
-  const stub = `case $* in *UnitsLoad*) cat '${at('manager')}' ;; *LoadState,*) cat '${at('service')}' ;; esac`
+  const stub = `case $* in *UnitsLoad*) cat '${at('manager')}' ;; *LoadState,* | *Type,*) cat '${at('service')}' ;; esac`
   writeFileSync(at('stub/systemctl'), `#!/bin/sh\n${stub}\n`, { mode: 0o755 })
   etcd = spawn('sleep', ['60'])
 })
@@ -59,10 +59,10 @@ describe.each(SHELLS)(
         env: { PATH: `${at('stub')}:${process.env['PATH']}` },
       })
 
-    const record = (): void => {
-      setSystemd({ NeedDaemonReload: 'no' })
+    const record = (properties = {}): void => {
+      setSystemd({ ...properties, NeedDaemonReload: 'no' })
       runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'), at(CA), at('absent'))
-      setSystemd()
+      setSystemd(properties)
     }
 
     const pending = () => {
@@ -116,6 +116,24 @@ describe.each(SHELLS)(
       record()
       expect(pending().ca).toBe(true)
     })
+
+    it.each([
+      ['just after', -2, true],
+      ['just before', 2, false],
+    ])(
+      'decides whether a CA file is loaded that was written %s etcd became ready',
+      (_, offsetMs, isPending) => {
+        // The start is rounded down, so this write is within two seconds of it.
+        execFileSync('sleep', ['0.05'])
+        appendFileSync(at(CA), 'another CA\n')
+        const ready = new Date(statSync(at(CA)).ctimeMs + offsetMs).toISOString()
+        record({
+          Type: 'notify',
+          ActiveEnterTimestamp: `Sat ${ready.replace('T', ' ').replace('Z', '000 UTC')}`,
+        })
+        expect(pending().ca).toBe(isPending)
+      },
+    )
 
     describe('the script that finishes a bootstrap', () => {
       const MARKER = 'state/kv/bootstrap'

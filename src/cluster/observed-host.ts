@@ -252,8 +252,8 @@ export interface DiscoveredService {
   readonly user: string
   readonly group: string
   readonly privileges: EtcdProcess
-  /** The start of its process in epoch seconds; absent if none runs. */
-  readonly startedAt?: number
+  /** The time by which its process had read its files, in epoch seconds; absent if none runs. */
+  readonly loadedBy?: number
 }
 
 /** The facts of an adopted member that replace those of the facts script. */

@@ -164,7 +164,7 @@ export const parseService = (serviceName: string, text: string): DiscoveredServi
   const rows = rowsByKey(text)
   const [user, group = '', uid, gid, groups = ''] = rows('rights')[0] ?? []
   if (user === undefined) return undefined
-  const startedAt = Number(rows('born')[0]?.[0])
+  const loadedBy = Number(rows('loaded-by')[0]?.[0])
   return {
     serviceName,
     units: rows('unit').map(([path = '', text]) => ({ path, unitText: fromBase64(text) })),
@@ -179,6 +179,6 @@ export const parseService = (serviceName: string, text: string): DiscoveredServi
       groups,
       container: '',
     },
-    ...(startedAt > 0 && { startedAt }),
+    ...(loadedBy > 0 && { loadedBy }),
   }
 }

@@ -330,10 +330,10 @@ const caChangedSinceStart = (
   if (hasChanged !== undefined) return { caChangedSince: hasChanged }
   const file = stats.get(path)?.times
   const start = {
-    time: Number.parseInt(first('born')?.[0] ?? ''), // The start of the process, in epoch seconds.
+    loadedBy: Number.parseFloat(first('loaded-by')?.[0] ?? ''),
     isFirstSinceBoot: values('show').includes('ActiveExitTimestampMonotonic=0'),
   }
-  if (file === undefined || Number.isNaN(file.changed + start.time)) return {}
+  if (file === undefined || Number.isNaN(file.changed + start.loadedBy)) return {}
   return { caChangedSince: changedByTimestamps(file, stats.get(layout.caDir)?.times ?? file, start) }
 }
 

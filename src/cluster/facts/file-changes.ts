@@ -10,8 +10,8 @@ export const changedByChecksum = (record: ChecksumChanges, paths: readonly strin
   return answers.includes(undefined) ? undefined : false
 }
 
-/** File and process times are whole seconds, and the kernel's boot time varies by one. */
-export const CLOCK_GRAIN_S = 2
+/** A file is written right after its creation, whose time is known only to the second. */
+const WRITE_AFTER_CREATION_S = 3
 
 /** Epoch seconds. A time that is unknown is NaN or 0. */
 export interface FileTimes {
@@ -22,8 +22,8 @@ export interface FileTimes {
 }
 
 export interface ProcessStart {
-  /** Epoch seconds. */
-  readonly time: number
+  /** The time by which it had read its files, in epoch seconds (host/sh/lib/load-time.sh). */
+  readonly loadedBy: number
   /** The service has not been restarted since the boot. */
   readonly isFirstSinceBoot: boolean
 }
@@ -34,9 +34,10 @@ export interface ProcessStart {
  * newer ctime is therefore a change, unless the other timestamps show that only metadata has changed.
  */
 export const changedByTimestamps = (file: FileTimes, directory: FileTimes, start: ProcessStart): boolean => {
-  const isLater = (time: number): boolean => time - start.time > CLOCK_GRAIN_S
+  const isLater = (time: number): boolean => time > start.loadedBy
   // An mtime that differs from the creation time means that the file was rewritten or copied with its mtime.
-  const wasWritten = isLater(file.modified) || !(Math.abs(file.modified - file.created) <= CLOCK_GRAIN_S)
+  const wasWritten =
+    isLater(file.modified) || !(Math.abs(file.modified - file.created) < WRITE_AFTER_CREATION_S)
   const wasMovedIn = isLater(directory.modified)
   // Someone may have edited the file, restarted etcd, and copied the original back with `cp -p`, which
   // restores the mtime. A relabel looks the same, except that it also sets the directory's ctime.

@@ -5,7 +5,6 @@
  * binary's SHA-256 and version, and for `program` only whether the binary is usable.
  */
 import type { AdoptedFile, Layout } from '../../cluster/desired.js'
-import { CLOCK_GRAIN_S } from '../../cluster/facts/file-changes.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import type { Member } from '../../cluster/member.js'
 import type {
@@ -226,8 +225,7 @@ const releaseAt = (examined: ExaminedService, path: string) => {
 }
 
 const isNewerThanProcess = (examined: ExaminedService, path: string): boolean =>
-  (usableFileAt(examined, path)?.stat?.modified ?? 0) >
-  (examined.service.startedAt ?? Infinity) + CLOCK_GRAIN_S
+  (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.loadedBy ?? Infinity)
 
 const adoptedFactOf = (
   examined: ExaminedService,

@@ -25,7 +25,7 @@ report_file_content() {
 }
 
 stats=$(
-  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\t%Y\t%W\n' -- "$unit" "$ca_dir/ca.pem" "$ca_dir/etcd.pem" "$ca_dir/etcd-key.pem" "$bootstrap_marker" \
+  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%.9Z\t%s\t%.9Y\t%W\n' -- "$unit" "$ca_dir/ca.pem" "$ca_dir/etcd.pem" "$ca_dir/etcd-key.pem" "$bootstrap_marker" \
     "$data_dir" "$wal_dir" "$bin_dir" "$ca_dir" "$unit_dir" "$temp_dir" "$state_dir" "$snapshot_dir" \
     "$data_dir/member/snap/db" 2>/dev/null
 )

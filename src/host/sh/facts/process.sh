@@ -3,6 +3,7 @@
 # - `process PID ARGV`, and `exe same` if it runs the installed binary, or else `exe SHA256`
 # - `suspended signal|freezer`, from the `$suspension` that is_suspended sets
 # - `born SECONDS`: its start time, which lib/process-start-time.sh prints, given `$start_timestamp`
+# - `loaded-by SECONDS`: when it had read its files (lib/load-time.sh)
 # - `loaded same|changed PATH`: whether a file has changed since etcd read it (lib/loaded.sh)
 # - `unit-loaded`: no file of the unit has changed since systemd read it
 
@@ -26,6 +27,7 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   properties=$service_facts
   get_property ExecMainStartTimestamp && start_timestamp=$value
   . lib/process-start-time.sh
+  . lib/load-time.sh
   comparison=$(compare_with_recorded_checksums)
   printf '%s\n' "$comparison"
   ! is_unit_loaded || print_row unit-loaded yes

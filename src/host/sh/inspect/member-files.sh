@@ -58,7 +58,7 @@ while [ $# -gt 0 ]; do
       certificate) read_as_member "$2" | sed -n '/^-----BEGIN CERTIFICATE/,/^-----END/p' | base64 -w0 ;;
       text) read_as_member "$2" | base64 -w0 ;;
     esac
-    [ -n "$container" ] || { $as_member stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2" && (print_replacement_obstacle "$1" "$2"); }
+    [ -n "$container" ] || { $as_member stat -L --printf='\t%a\t%U\t%G\t%.9Y' -- "$2" && (print_replacement_obstacle "$1" "$2"); }
     echo
   elif [ $? -eq 124 ]; then exit 22
   else echo missing; fi

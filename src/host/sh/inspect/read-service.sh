@@ -6,6 +6,7 @@
 # - `unit` PATH TEXT: the unit, then each drop-in, in base64
 # - `rights` USER GROUP UID GID GROUPS: the IDs are empty if the user does not exist
 # - `born` SECONDS: the start of its process
+# - `loaded-by` SECONDS: when that process had read its files
 
 service=$1 unit_dir=$2
 . lib/base64-file.sh
@@ -45,5 +46,6 @@ groups=$({ id -G -- "$user" | tr ' ' '\n'; getent group "$group" $extra_groups |
 printf 'rights\t%s\t%s\t%s\t%s\t%s\n' "$user" "$group" "$(id -u -- "$user")" "$(getent group "$group" | cut -d : -f 3)" "$groups"
 
 . lib/process-start-time.sh
+. lib/load-time.sh
 . facts/environment.sh
 exit 0

@@ -9,16 +9,18 @@ shift 3
 . lib/state-directory.sh
 . lib/show-service.sh
 . lib/loaded.sh
+. lib/after-load.sh
 
 properties=$(show_service "$service")
 get_property InvocationID && invocation_id=$value
 get_property MainPID && pid=$value
 [ -n "$invocation_id" ] && [ "${pid:-0}" != 0 ] || exit 0
 get_property ExecMainStartTimestamp && start_timestamp=$value
-read_start_epoch() {
+read_load_time() {
 . lib/process-start-time.sh
+. lib/load-time.sh
 }
-read_start_epoch >/dev/null
+read_load_time >/dev/null
 make_state_dir "$state_dir" || exit
 comparison=$(compare_with_recorded_checksums)
 
@@ -30,10 +32,8 @@ comparison=$(compare_with_recorded_checksums)
       grep -F -e "  $file" -- "$checksum_file"
       continue ;;
     esac
-    ctime=$(stat -L -c %Z -- "$file" 2>/dev/null) || continue
-    # Treat a file as loaded if it changed at most two seconds after etcd started. Keep that tolerance equal
-    # to CLOCK_GRAIN_S in src/cluster/facts/file-changes.ts.
-    if matches_recorded_checksum "$file" || [ "$ctime" -le $((${start_epoch:-0} + 2)) ]; then checksums "$file"; fi
+    ctime=$(stat -L -c %.9Z -- "$file" 2>/dev/null) || continue
+    if matches_recorded_checksum "$file" || ! is_after_load "$ctime"; then checksums "$file"; fi
   done
   ! is_unit_loaded || files_of_unit | while IFS= read -r file; do checksums "$file"; done
 } | durable_write "$checksum_file"
