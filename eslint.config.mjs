@@ -198,6 +198,44 @@ const HANDWRITTEN_COMMAND = {
   message: 'Build the command with the shell tag of src/advised-command.ts, which quotes its values.',
 }
 
+const ADOPTED = ':matches([name=/^adopted(Layouts)?$/], [property.name=/^adopted(Layouts)?$/])'
+
+const ADOPTION_TEST = {
+  selector: [
+    `:matches(IfStatement, ConditionalExpression, LogicalExpression, UnaryExpression, BinaryExpression) > ${ADOPTED}`,
+    `:matches(ArrowFunctionExpression, ChainExpression, CallExpression[callee.name=/^(when|Boolean)$/]) > ${ADOPTED}`,
+    `MemberExpression[optional=true] > ${ADOPTED}.object`,
+    'Identifier[name="isAdopted"]',
+  ].join(),
+  message: 'Do not test whether a member is adopted here. Read installationOn(host), or its layout policy.',
+}
+
+/** The only files that may test whether a member is adopted (see docs/develop/architecture.md). */
+const MAY_TEST_ADOPTION = [
+  // They discover and describe a member.
+  'cluster/{desired,layout-policy,paths}',
+  'etcd/settings/settings',
+  'observe/discovered',
+  'plan/locate/adopted-layout',
+  'plan/state/{added-tls,adopted,installation}',
+  'run/locate/for-changes',
+  // They plan, check, predict, write or verify either a unit or a drop-in.
+  'apply/{installer,release}',
+  'etcd/flags/flags',
+  'host/staged-files',
+  'plan/change/member',
+  'plan/checks/{edits,needs}',
+  'plan/recovery/start-release',
+  'plan/restore/{adopted-release,hosts}',
+  'plan/steps/forecast',
+  'run/deploy/verify-settings',
+  // They select the members for work that only adopted members need.
+  'plan/adopted/{differences,hidden-edits,unmanaged}',
+  'plan/members/{adopted,adopted-limits,model}',
+  'plan/new-layout/new-layout',
+  'plan/tls/steps',
+].map((files) => `src/${files}.ts`)
+
 /** What takes the types of the whole project is in .oxlintrc.json: that takes six seconds there, and a minute and a half here. */
 export default tseslint.config(
   { ignores: ['dist/', 'node_modules/', 'coverage/', '.cache/'] },
@@ -212,11 +250,12 @@ export default tseslint.config(
       ...restrictSyntax(),
     },
   },
-  { files: ['src/**/*.ts'], rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE) },
+  { files: ['src/**/*.ts'], rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE, ADOPTION_TEST) },
+  { files: MAY_TEST_ADOPTION, rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE) },
   // These write workflows, or run only on GitHub.
   {
     files: ['src/init/**/*.ts', 'src/ci/rerun.ts', 'src/forge/*.ts'],
-    rules: restrictSyntax(HANDWRITTEN_COMMAND),
+    rules: restrictSyntax(HANDWRITTEN_COMMAND, ADOPTION_TEST),
   },
   // These build scripts to run, not advice.
   { files: ['src/ssh/shell.ts'], rules: restrictSyntax(CI_WORDS_IN_MESSAGE) },

@@ -41362,4 +41362,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

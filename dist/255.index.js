@@ -87,7 +87,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 51788:
+/***/ 70859:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -112,7 +112,6 @@ __webpack_require__.d(__webpack_exports__, {
 var cluster_paths = __webpack_require__(5778);
 var cluster_sizes = __webpack_require__(49024);
 var parse_unit = __webpack_require__(75341);
-var files = __webpack_require__(73285);
 var host_release = __webpack_require__(87790);
 var temporary = __webpack_require__(69097);
 var state_hosts = __webpack_require__(7234);
@@ -168,7 +167,6 @@ const chooseKeptRelease = (kept, { release }, version, machine) => {
 
 
 
-
 const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
 const flagsToTry = ({ text, flags }) => flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(text) ?? []).slice(1);
 const fetchRelease = async (request, site, version) => {
@@ -210,13 +208,6 @@ const sendRelease = async (context, host, { isMissing = false, version = context
 		detail(`${member.name}: etcd ${version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
 	}
 	return { version, sha256 };
-};
-const installRelease = async (context, host) => {
-	const { layout } = host.site;
-	if (layout.adopted)
-		await (0,files/* ensureDirectories */.m5)(host.site);
-	const release = await sendRelease(context, host);
-	await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
 };
 
 var cluster_desired = __webpack_require__(90672);
@@ -2757,92 +2748,42 @@ const finishBootstrap = async (site, paths) => {
 	});
 };
 
-;// CONCATENATED MODULE: ./src/apply/record-loaded.ts
+var as_member = __webpack_require__(2831);
+var files = __webpack_require__(73285);
+;// CONCATENATED MODULE: ./src/host/adopted-pairs.ts
 
 
 
 
-const recordWhatMembersLoaded = async (stages, context) => {
-	// The stage `confirm` has already written the record, with the command that removes the bootstrap marker.
-	const recorded = (0,stage/* membersIn */.Jp)(context.plan?.stages ?? [], 'confirm');
-	const running = (0,stage/* membersIn */.Jp)(stages, 'verify', 'join').filter((member) => !recorded.includes(member));
-	await Promise.all(context.hosts
-		.filter(({ site }) => running.includes(site.member))
-		.map(({ site }) => recordLoadedFiles(site, filesReadAtStart(site, context)).catch((error) => context.debug((0,src_failure/* errorSentence */.O8)(error)))));
+
+const stageReplacementPairs = async (site, etcdProcess, pairs, roots = staged_files/* HOST_DIRS */.wL) => {
+	const stateDir = (0,staged_files/* memberStateDir */.lH)(site.layout, roots);
+	const file = (name, content) => (0,files/* rootOnlyFile */.Xp)(`${stateDir}/next/${name}`, content);
+	await (0,files/* putFiles */.po)(site, [
+		...pairs.flatMap(({ role, privateKeyPem, certificatePem }) => [
+			file(`${role}.key`, privateKeyPem()),
+			file(`${role}.crt`, certificatePem),
+		]),
+		file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
+	]);
+	await (0,run_script/* runScript */.j3)(site, {
+		label: 'check the paths of its key and certificate',
+		script: scripts.sh['check-pairs'],
+		args: [stateDir, ...(0,as_member/* processArguments */.mh)(etcdProcess)],
+		timeoutMs: 90_000,
+		what: 'cannot replace its key and certificate',
+		state: 'the running member is untouched',
+		failures: ({ stderr }) => ({
+			...(0,staged_files/* lockFailures */.x2)(stateDir),
+			21: {
+				why: stderr.trim().split('\n')[0] || 'one of them is not a regular file',
+				next: 'correct that, or set layout to own',
+			},
+		}),
+	});
 };
-const filesReadAtStart = ({ member, layout }, { observed }) => {
-	if (layout.adopted === undefined)
-		return [(0,cluster_paths/* tlsFilePaths */.kT)(layout).ca];
-	const { ca, peerCa } = layout.adopted.files;
-	const config = observed.hosts.find((host) => host.member === member)?.adopted?.config?.path ?? '';
-	return [...new Set([ca.path, peerCa.path, config, (0,cluster_paths/* overridePaths */.zY)(layout).config])].filter(Boolean);
-};
 
-var data = __webpack_require__(68160);
-var host_service = __webpack_require__(39609);
-var changes = __webpack_require__(51766);
-var file_ownership = __webpack_require__(58399);
-var retired_units = __webpack_require__(95747);
-var bootstrap_marker = __webpack_require__(88738);
-var message = __webpack_require__(9568);
-var percentiles = __webpack_require__(17947);
-;// CONCATENATED MODULE: ./src/apply/disk.ts
-
-
-
-
-const SLOW_MS = 10;
-const startDiskCheck = ({ desired }, { member, site }) => {
-	const { maxFsyncMs } = desired;
-	const measure = () => (0,data/* measureSyncTimes */.WR)(site).then((times) => ({ ok: true, value: (0,percentiles/* percentilesOf */.i)(times) }), (error) => ({ ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) }));
-	let latest = measure();
-	const confirm = async (isBad) => {
-		if (isBad(await latest))
-			latest = measure();
-		return latest;
-	};
-	return {
-		enforceLimit: async () => {
-			if (maxFsyncMs === undefined)
-				return;
-			const isRefused = (measured) => !measured.ok || measured.value.p99 > maxFsyncMs;
-			const measured = await confirm(isRefused);
-			if (!isRefused(measured))
-				return;
-			throw new src_failure/* Failure */.HR({
-				what: measured.ok
-					? 'its disk is too slow for a member'
-					: 'the speed of its disk could not be measured',
-				where: member.name,
-				why: `${describe(measured)}, and max-fsync is ${formatMs(maxFsyncMs)}`,
-				next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
-			});
-		},
-		result: async () => ({ member: member.name, measured: await confirm(isSlow) }),
-	};
-};
-const reportDisks = async ({ detail, warn }, checks) => {
-	const results = await Promise.all(checks.map((check) => check.result()));
-	for (const { member, measured } of results)
-		if (!isSlow(measured))
-			detail(`${member}: ${describe(measured)}`);
-	const slow = results.filter(({ measured }) => isSlow(measured));
-	if (slow.length === 0)
-		return;
-	const times = slow.flatMap(({ measured }) => (measured.ok ? `${Math.ceil(measured.value.p99)} ms` : []));
-	warn((0,message/* ofMember */.mB)(slow.map(({ member }) => member).join(', '), `a write of etcd's log takes ${times.join(', ')} (p99): above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
-};
-const checkDisk = async (context, host) => {
-	const check = startDiskCheck(context, host);
-	await check.enforceLimit();
-	await reportDisks(context, [check]);
-};
-const isSlow = (measured) => measured.ok && measured.value.p99 > SLOW_MS;
-const describe = (measured) => measured.ok
-	? `its disk takes ${formatMs(measured.value.p50)} (p50), ${formatMs(measured.value.p99)} (p99) for a write of etcd's log`
-	: measured.reason;
-const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
-
+var certificates = __webpack_require__(39175);
 ;// CONCATENATED MODULE: ./src/host/check-key-pair.ts
 
 
@@ -2948,6 +2889,146 @@ const tryPair = async (site, pair, { release, caPem }) => {
 		? { kind: 'untried', why: 'the temporary etcd did not answer' }
 		: { kind: 'rejected', why };
 };
+
+;// CONCATENATED MODULE: ./src/apply/installer.ts
+
+
+
+
+
+
+
+
+
+
+
+const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)((0,request/* withLayouts */.E)(desired), (0,state_hosts/* hostOf */.w)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
+	role,
+	keyPath: key.path,
+	certificatePath: certificate.path,
+	...(await fileProvider.issue(member, request)),
+})));
+const OWN = {
+	prepareForRelease: async () => { },
+	awaitBeforeActivation: async () => { },
+	issueNewPairs: async ({ fileProvider }, member) => {
+		const pair = await fileProvider.certificateFor(member);
+		return { server: pair, peer: pair };
+	},
+	stageWithNewPairs: async (context, host, files, use) => {
+		const pair = await context.fileProvider.certificateFor(host.member);
+		await requireEtcdAcceptsNewPair(context, host, pair, use);
+		await (0,staged_files/* stageNext */.cT)(host.site, { ...files, pair });
+	},
+	testCurrentPair: requireEtcdAcceptsCurrentPair,
+	filesReadAtStart: ({ layout }) => [(0,cluster_paths/* tlsFilePaths */.kT)(layout).ca],
+};
+const ADOPTED = {
+	prepareForRelease: files/* ensureDirectories */.m5,
+	// A later run rewrites the drop-in only while the member still has another release.
+	awaitBeforeActivation: (unitWritten) => unitWritten,
+	issueNewPairs: async (context, member) => Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair])),
+	stageWithNewPairs: async (context, { member, site }, files) => {
+		await (0,staged_files/* stageNext */.cT)(site, files);
+		const runAs = (0,as_member/* clientToolsOf */.KS)(site)?.process ?? site.discovery?.process;
+		if (runAs === undefined)
+			throw new Error(`the user of ${member.name} is not known`);
+		const pairs = await issueAdoptedPairs(context, member);
+		const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]));
+		await stageReplacementPairs(site, runAs, [...distinct.values()]);
+	},
+	testCurrentPair: async () => { },
+	filesReadAtStart: ({ member, layout }, { hosts }) => {
+		const config = hosts.find((host) => host.member === member)?.adopted?.config?.path ?? '';
+		return [...new Set([...(0,cluster_paths/* caFilePaths */.d)(layout), config, (0,cluster_paths/* overridePaths */.zY)(layout).config])].filter(Boolean);
+	},
+};
+const installerFor = ({ layout }) => (layout.adopted ? ADOPTED : OWN);
+const installRelease = async (context, host) => {
+	const { layout } = host.site;
+	await installerFor(host.site).prepareForRelease(host.site);
+	const release = await sendRelease(context, host);
+	await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
+};
+
+;// CONCATENATED MODULE: ./src/apply/record-loaded.ts
+
+
+
+
+const recordWhatMembersLoaded = async (stages, context) => {
+	// The stage `confirm` has already written the record, with the command that removes the bootstrap marker.
+	const recorded = (0,stage/* membersIn */.Jp)(context.plan?.stages ?? [], 'confirm');
+	const running = (0,stage/* membersIn */.Jp)(stages, 'verify', 'join').filter((member) => !recorded.includes(member));
+	await Promise.all(context.hosts
+		.filter(({ site }) => running.includes(site.member))
+		.map(({ site }) => recordLoadedFiles(site, installerFor(site).filesReadAtStart(site, context.observed)).catch((error) => context.debug((0,src_failure/* errorSentence */.O8)(error)))));
+};
+
+var data = __webpack_require__(68160);
+var host_service = __webpack_require__(39609);
+var changes = __webpack_require__(51766);
+var file_ownership = __webpack_require__(58399);
+var retired_units = __webpack_require__(95747);
+var bootstrap_marker = __webpack_require__(88738);
+var message = __webpack_require__(9568);
+var percentiles = __webpack_require__(17947);
+;// CONCATENATED MODULE: ./src/apply/disk.ts
+
+
+
+
+const SLOW_MS = 10;
+const startDiskCheck = ({ desired }, { member, site }) => {
+	const { maxFsyncMs } = desired;
+	const measure = () => (0,data/* measureSyncTimes */.WR)(site).then((times) => ({ ok: true, value: (0,percentiles/* percentilesOf */.i)(times) }), (error) => ({ ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) }));
+	let latest = measure();
+	const confirm = async (isBad) => {
+		if (isBad(await latest))
+			latest = measure();
+		return latest;
+	};
+	return {
+		enforceLimit: async () => {
+			if (maxFsyncMs === undefined)
+				return;
+			const isRefused = (measured) => !measured.ok || measured.value.p99 > maxFsyncMs;
+			const measured = await confirm(isRefused);
+			if (!isRefused(measured))
+				return;
+			throw new src_failure/* Failure */.HR({
+				what: measured.ok
+					? 'its disk is too slow for a member'
+					: 'the speed of its disk could not be measured',
+				where: member.name,
+				why: `${describe(measured)}, and max-fsync is ${formatMs(maxFsyncMs)}`,
+				next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
+			});
+		},
+		result: async () => ({ member: member.name, measured: await confirm(isSlow) }),
+	};
+};
+const reportDisks = async ({ detail, warn }, checks) => {
+	const results = await Promise.all(checks.map((check) => check.result()));
+	for (const { member, measured } of results)
+		if (!isSlow(measured))
+			detail(`${member}: ${describe(measured)}`);
+	const slow = results.filter(({ measured }) => isSlow(measured));
+	if (slow.length === 0)
+		return;
+	const times = slow.flatMap(({ measured }) => (measured.ok ? `${Math.ceil(measured.value.p99)} ms` : []));
+	warn((0,message/* ofMember */.mB)(slow.map(({ member }) => member).join(', '), `a write of etcd's log takes ${times.join(', ')} (p99): above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
+};
+const checkDisk = async (context, host) => {
+	const check = startDiskCheck(context, host);
+	await check.enforceLimit();
+	await reportDisks(context, [check]);
+};
+const isSlow = (measured) => measured.ok && measured.value.p99 > SLOW_MS;
+const describe = (measured) => measured.ok
+	? `its disk takes ${formatMs(measured.value.p50)} (p50), ${formatMs(measured.value.p99)} (p99) for a write of etcd's log`
+	: measured.reason;
+const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
 
 var cluster_addresses = __webpack_require__(52718);
 var host_session = __webpack_require__(87955);
@@ -3125,7 +3206,7 @@ const startNewCluster = async (items, context) => {
 	await (0,apply_context/* onAllHosts */.ko)(starting, 'members that were started are left as they are', startInOrder, signal);
 };
 const byPeerUrl = (a, b) => (a.member.peerUrl < b.member.peerUrl ? -1 : 1);
-const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)), context.signal);
+const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => finishBootstrap(site, installerFor(site).filesReadAtStart(site, context.observed)), context.signal);
 const fetchReleases = async (items, context) => {
 	try {
 		await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => fetchRelease(context, host.site, item.version)));
@@ -3170,6 +3251,7 @@ const prepareHosts = async (items, context) => {
 	const diskChecks = new Map();
 	const prepareHost = async (host) => {
 		const { member, site } = host;
+		const installer = installerFor(site);
 		const setUp = async () => {
 			await perform(host, 'create-user');
 			await perform(host, 'make-directories');
@@ -3180,8 +3262,7 @@ const prepareHosts = async (items, context) => {
 		};
 		let release;
 		const send = withDurationLogged('send release', async () => {
-			if (site.layout.adopted)
-				await (0,files/* ensureDirectories */.m5)(site);
+			await installer.prepareForRelease(site);
 			// A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
 			// release.
 			const isMissing = isPlanned(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w)(observed, member).binDir?.exists === false;
@@ -3202,9 +3283,7 @@ const prepareHosts = async (items, context) => {
 		};
 		const unitWritten = writeUnit();
 		const activate = async () => {
-			// A later run rewrites an adopted member's drop-in only while that member still has another release.
-			if (site.layout.adopted)
-				await unitWritten;
+			await installer.awaitBeforeActivation(unitWritten);
 			if (!release)
 				return;
 			const kept = (0,file_ownership/* reusableTools */.rQ)(site.layout, release.version, (0,state_hosts/* hostOf */.w)(observed, member));
@@ -3261,6 +3340,7 @@ const PREPARATIONS = {
 
 var restore_record = __webpack_require__(71959);
 var cancel = __webpack_require__(41826);
+var layout_policy = __webpack_require__(74133);
 var entries = __webpack_require__(55158);
 var query = __webpack_require__(79096);
 var stopped = __webpack_require__(44969);
@@ -3429,6 +3509,7 @@ const answerInTime = async (pending) => {
 
 
 
+
 const start_POLL_INTERVAL_MS = 200;
 const start_ANSWER_MS = 3000;
 const KEEP_RUNNING = 'the members that were started keep running';
@@ -3517,9 +3598,9 @@ const readStartState = async (host, startError) => {
 const hasEnded = ({ activeState, subState }) => activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart');
 const servingHosts = async ({ observed, hosts: all }, hosts) => {
 	const serve = await Promise.all(hosts.map(async ({ member, site }) => {
-		const { binaries, adopted } = (0,state_hosts/* hostOf */.w)(observed, member);
+		const { binaries } = (0,state_hosts/* hostOf */.w)(observed, member);
 		// The next step installs etcdctl.
-		if (!binaries.etcdctl && !adopted)
+		if (!binaries.etcdctl && (0,layout_policy/* policyOn */.Gn)((0,state_hosts/* hostOf */.w)(observed, member)).installsEtcdctl)
 			return true;
 		const queryFrom = binaries.etcdctl
 			? site
@@ -4327,69 +4408,6 @@ const verifyAfterRestarts = async (engine) => {
 	await requireSameData(engine, 'after the rolling restart');
 };
 
-var as_member = __webpack_require__(2831);
-;// CONCATENATED MODULE: ./src/host/adopted-pairs.ts
-
-
-
-
-
-const stageReplacementPairs = async (site, etcdProcess, pairs, roots = staged_files/* HOST_DIRS */.wL) => {
-	const stateDir = (0,staged_files/* memberStateDir */.lH)(site.layout, roots);
-	const file = (name, content) => (0,files/* rootOnlyFile */.Xp)(`${stateDir}/next/${name}`, content);
-	await (0,files/* putFiles */.po)(site, [
-		...pairs.flatMap(({ role, privateKeyPem, certificatePem }) => [
-			file(`${role}.key`, privateKeyPem()),
-			file(`${role}.crt`, certificatePem),
-		]),
-		file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
-	]);
-	await (0,run_script/* runScript */.j3)(site, {
-		label: 'check the paths of its key and certificate',
-		script: scripts.sh['check-pairs'],
-		args: [stateDir, ...(0,as_member/* processArguments */.mh)(etcdProcess)],
-		timeoutMs: 90_000,
-		what: 'cannot replace its key and certificate',
-		state: 'the running member is untouched',
-		failures: ({ stderr }) => ({
-			...(0,staged_files/* lockFailures */.x2)(stateDir),
-			21: {
-				why: stderr.trim().split('\n')[0] || 'one of them is not a regular file',
-				next: 'correct that, or set layout to own',
-			},
-		}),
-	});
-};
-
-var certificates = __webpack_require__(39175);
-;// CONCATENATED MODULE: ./src/apply/adopted-pairs.ts
-
-
-
-
-
-const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)((0,request/* withLayouts */.E)(desired), (0,state_hosts/* hostOf */.w)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
-	role,
-	keyPath: key.path,
-	certificatePath: certificate.path,
-	...(await fileProvider.issue(member, request)),
-})));
-const issueNewPairs = async (context, { member, site }) => {
-	if (site.layout.adopted) {
-		return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]));
-	}
-	const pair = await context.fileProvider.certificateFor(member);
-	return { server: pair, peer: pair };
-};
-const stageAdoptedPairs = async (context, { member, site }) => {
-	const runAs = (0,as_member/* clientToolsOf */.KS)(site)?.process ?? site.discovery?.process;
-	if (runAs === undefined)
-		throw new Error(`the user of ${member.name} is not known`);
-	const pairs = await issueAdoptedPairs(context, member);
-	const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]));
-	await stageReplacementPairs(site, runAs, [...distinct.values()]);
-};
-
 var storage_database = __webpack_require__(56555);
 var downgrade = __webpack_require__(59854);
 var snapshots = __webpack_require__(25974);
@@ -4993,6 +5011,7 @@ var old_unit = __webpack_require__(28903);
 
 
 
+
 const new_layout_UNTOUCHED = 'the members run as before';
 const prepareNewLayout = async (items, context) => {
 	const hosts = context.hosts.filter(({ member }) => items.some((item) => item.member === member.name));
@@ -5009,7 +5028,7 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 	const host = (0,adopted/* adoptedHostOf */.nU)(observed, member);
 	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags: flagsToTry(unit()) });
 	await stageUnitMigration(site, {
-		from: host.adopted.layout,
+		from: (0,installation/* layoutOn */.Ob)(host, layout),
 		unit: unit().text,
 		obsolete: (0,old_unit/* obsoleteFiles */.jR)(host, layout),
 	});
@@ -5237,6 +5256,7 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, acti
 
 
 
+
 const PEER_TEST_PATH = '/version';
 const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 	const { sites, pairsOf } = options;
@@ -5314,16 +5334,10 @@ const explainConnectionError = (connecting, who) => connecting.catch((error) => 
 const renewCertificatesBeforeRestarts = (items, context) => renewPairs(items, context, []);
 const renewCertificatesAfterRestarts = (items, context) => renewPairs(items, context, (0,stage/* membersIn */.Jp)(context.plan.stages, 'roll'));
 const renewPairs = async (items, context, restarted) => {
-	const { desired, fileProvider, cleanupSites, say } = context;
+	const { desired, cleanupSites, say } = context;
 	const caOf = peerCaLookup(context, restarted);
 	const renewing = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	const stageOne = async (host) => {
-		if (host.site.layout.adopted)
-			return (0,staged_files/* stageNext */.cT)(host.site, {}).then(() => stageAdoptedPairs(context, host));
-		const pair = await fileProvider.certificateFor(host.member);
-		await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) });
-		await (0,staged_files/* stageNext */.cT)(host.site, { pair });
-	};
+	const stageOne = (host) => installerFor(host.site).stageWithNewPairs(context, host, {}, { caPem: caOf(host.member.name) });
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(renewing.map((host) => (0,apply_context/* logDuration */.NQ)(context, host, 'new certificate staged', () => stageOne(host))));
 	const verify = newCertificateCheck({
 		desired,
@@ -5332,15 +5346,15 @@ const renewPairs = async (items, context, restarted) => {
 		say,
 		pairsOf: (name) => {
 			const host = renewing.find(({ member }) => member.name === name);
-			return host && issueNewPairs(context, host);
+			return host && installerFor(host.site).issueNewPairs(context, host.member);
 		},
 	});
 	await context.runEngine(renewalTask(context, items), createRenewalEngine(verify), RENEW_RULES);
 };
 const peerCaLookup = ({ desired: { certificates }, observed: { hosts }, }, restarted) => (name) => {
 	const host = hosts.find(({ member }) => member === name);
-	return (host?.adopted?.peerCaPem ||
-		((restarted.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem));
+	const keptCa = host && !(0,layout_policy/* policyOn */.Gn)(host).setsCa && (0,installation/* peerCaOn */.U$)(host);
+	return keptCa || ((restarted.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem);
 };
 const correctHosts = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
@@ -5403,32 +5417,29 @@ const stageMember = async ({ parts }, context, host) => {
 	const caChanges = parts.includes('ca');
 	const work = [stageFiles(context, host, parts, release)];
 	// Staging need not wait for this test: a failure removes everything that was staged.
-	if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
-		work.push(requireEtcdAcceptsCurrentPair(context, host, { release, caChanges }));
+	if ((release || caChanges) && !parts.includes('certificate'))
+		work.push(installerFor(host.site).testCurrentPair(context, host, { release, caChanges }));
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(work);
 };
 const stageFiles = async (context, host, parts, release) => {
-	const { desired, fileProvider } = context;
-	const { member, site } = host;
+	const { desired } = context;
+	const { site } = host;
 	const { text: unit, config } = host.unit();
 	await (0,host_release/* tryFlags */.VI)(site, {
 		binary: etcdBinary(site.layout, release),
 		version: desired.release.version,
 		flags: flagsToTry(host.unit()),
 	});
-	const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined;
-	const pair = parts.includes('certificate') && !renewsAdopted ? await fileProvider.certificateFor(member) : undefined;
-	if (pair)
-		await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem });
+	const { caPem } = desired.certificates;
 	const next = {
 		...(release ? { release } : {}),
 		...(parts.includes('unit') ? { unit, config } : {}),
-		...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
-		...(pair ? { pair } : {}),
+		...(parts.includes('ca') ? { ca: caPem } : {}),
 	};
-	await (0,staged_files/* stageNext */.cT)(site, next);
-	if (renewsAdopted)
-		await stageAdoptedPairs(context, host);
+	if (parts.includes('certificate'))
+		await installerFor(site).stageWithNewPairs(context, host, next, { release, caPem });
+	else
+		await (0,staged_files/* stageNext */.cT)(site, next);
 };
 const installTools = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
@@ -7860,6 +7871,7 @@ const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
 
 
 
+
 const verifyRestoredMembers = (start) => withAllScopes(start.members, (restored, whileRunning) => (0,host_restore/* withIsolatedMember */.Ss)(restored.site, trialStartCommand(restored, start.record.version), whileRunning), async () => {
 	// No client is served meanwhile, so requests that do not depend on each other are sent together.
 	const serving = start.members.map((restored) => waitForRestoredStatus(start, restored));
@@ -7886,12 +7898,13 @@ const verifyRestoredMembers = (start) => withAllScopes(start.members, (restored,
 const PROBE_KEY = 'etcd-deploy/probe/restore';
 const trialStartCommand = ({ member, observed, binaries }, version) => {
 	const { name, clientUrl } = member;
+	const keptPeerUrls = !(0,layout_policy/* policyOn */.Gn)(observed).setsAddresses && nextStartValue(observed, 'listen-peer-urls');
 	const given = nextStartValue(observed, 'election-timeout') ?? '';
 	const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000;
 	return [
 		binaries.etcd,
 		`--name=${name}`,
-		`--listen-peer-urls=${(observed.adopted && nextStartValue(observed, 'listen-peer-urls')) || (0,flags/* listenPeerUrls */.ys)(member)}`,
+		`--listen-peer-urls=${keptPeerUrls || (0,flags/* listenPeerUrls */.ys)(member)}`,
 		`--advertise-client-urls=${clientUrl}`,
 		// A host may reach the others from any of its addresses.
 		`--${(0,cluster_version/* compareMinors */.I2)(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,
@@ -8044,6 +8057,7 @@ const requireSnapshotData = async (start, firstHashes) => {
  * The stages of a restore. The new data keeps a temporary name until every host has recorded the commit, and
  * no service can start in between. So whenever a run dies, clients find either the old data or the new.
  */
+
 
 
 
@@ -8241,7 +8255,7 @@ const startRestoredMembers = async (items, restoreContext) => {
 		// Another tool's service that was running may be disabled on purpose.
 		const how = !staysInCluster(context, host)
 			? 'disable'
-			: host.site.layout.adopted && opened.wasRunning
+			: !(0,layout_policy/* policyOf */.US)(host.site.layout).managesService && opened.wasRunning
 				? 'start'
 				: 'enable';
 		await enqueue(host.site, () => (0,host_restore/* activateRestoredData */.U0)(host.site, opened, how));
@@ -8882,7 +8896,7 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 };
 
 var backup = __webpack_require__(87924);
-var make_plan = __webpack_require__(71900);
+var make_plan = __webpack_require__(90653);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
@@ -9106,7 +9120,9 @@ const signCertificatesInAdvance = async (run, stages, context) => {
 			if ((0,stage/* membersIn */.Jp)(stages, 'tls-files').includes(host.member.name))
 				return issueFirstPair(context, host);
 			const installation = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation;
-			return installation ? issuePairFiles(context, host, installation) : issueNewPairs(context, host);
+			return installation
+				? issuePairFiles(context, host, installation)
+				: installerFor(host.site).issueNewPairs(context, host.member);
 		}));
 		const failed = outcomes.find((outcome) => outcome.status === 'rejected');
 		if (!failed)
@@ -12569,6 +12585,7 @@ var peer_names = __webpack_require__(729);
 
 
 
+
 const accountChanges = (noun, current, restored) => {
 	if (current === undefined || restored === undefined)
 		return [`the ${noun} could not be compared`];
@@ -12604,8 +12621,10 @@ const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.me
 	const host = (0,state_hosts/* hostOf */.w)(observed, member);
 	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || !(0,installation/* installationOn */.ae)(host).acceptsCertificateLogin)
 		return false;
-	// In etcd-deploy's layout, the restore replaces a certificate that has another subject.
-	const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
+	// If the inputs decide the subject, the restore replaces a certificate that has another one.
+	const retained = (0,layout_policy/* policyOn */.Gn)(host).setsCertificate
+		? []
+		: [host.files.serverCertificate, host.files.peerCertificate];
 	const names = [
 		...retained.map((file) => (0,common_name/* commonNameOf */.K)(file?.text ?? '')),
 		(0,peer_names/* commonNameIn */.cp)(desired.certificates.subject),
@@ -12614,7 +12633,7 @@ const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.me
 });
 const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 	const { etcdUser } = situation.desired;
-	const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted);
+	const setsSubject = situation.observed.hosts.every((host) => (0,layout_policy/* policyOn */.Gn)(host).setsCertificate);
 	const isRefused = etcdUser === undefined ? !mayAcceptMemberCertificates(situation, users) : refusal !== undefined;
 	const why = refusal
 		? `rejects the user ${etcdUser}: ${refusal.message}`
@@ -12623,7 +12642,7 @@ const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 		kind: 'authentication',
 		about: plan_plan/* ABOUT_CLUSTER */.Dw,
 		problem: `authentication is on in the snapshot, and ${why}; the restored cluster could not be checked`,
-		next: `set etcd-user and etcd-password to a user with the role root, with the password that it had when the snapshot was taken${isOurs ? '; or omit both, and set certificate-subject: CN=root' : ''}`,
+		next: `set etcd-user and etcd-password to a user with the role root, with the password that it had when the snapshot was taken${setsSubject ? '; or omit both, and set certificate-subject: CN=root' : ''}`,
 	});
 };
 
@@ -12740,11 +12759,12 @@ var certificates_common_name = __webpack_require__(77251);
 
 
 
-const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
-	if (adoptedLayouts)
+
+const withPeerNamesAllowed = (desired, hosts) => {
+	if (!(0,layout_policy/* clusterPolicy */.Zt)(desired).setsAllFlags)
 		return hosts;
 	const names = hosts.map(({ host, differences }) => differences.some(({ aspect }) => aspect === 'certificate')
-		? (0,peer_names/* commonNameIn */.cp)(certificates.subject)
+		? (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject)
 		: ((0,certificates_common_name/* peerNameOn */.t9)(host) ?? ''));
 	const flag = (value) => (0,parse_unit/* quoteArgument */.on)(`--${peer_names/* ALLOWED_CN */.Dz}=${value}`);
 	return hosts.map((restored) => {
@@ -12760,9 +12780,9 @@ const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
 		};
 	});
 };
-const restoredPeerNameFindings = (desired, observed) => desired.adoptedLayouts
-	? []
-	: [...(0,certificates_common_name/* peerNameFindings */.W8)(desired, observed), ...(0,certificates_common_name/* multipleCnFindings */.q5)(desired, desired)];
+const restoredPeerNameFindings = (desired, observed) => (0,layout_policy/* clusterPolicy */.Zt)(desired).setsAllFlags
+	? [...(0,certificates_common_name/* peerNameFindings */.W8)(desired, observed), ...(0,certificates_common_name/* multipleCnFindings */.q5)(desired, desired)]
+	: [];
 
 ;// CONCATENATED MODULE: ./src/plan/restore/restore.ts
 
@@ -13496,4 +13516,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

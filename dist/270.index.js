@@ -625,6 +625,7 @@ __webpack_require__.d(__webpack_exports__, {
 $A: function() { return /* binding */ RETAINED_INPUTS; },
 ER: function() { return /* binding */ desiredFor; },
 FT: function() { return /* binding */ setsEtcdArgs; },
+JA: function() { return /* binding */ withIndividualLayouts; },
 Jr: function() { return /* binding */ requestedFlagValues; },
 K$: function() { return /* binding */ describeCluster; },
 KB: function() { return /* binding */ stayingAndLeavingMembers; },
@@ -632,9 +633,9 @@ U7: function() { return /* binding */ withMembersReplaced; },
 US: function() { return /* binding */ setsSystemdSettings; },
 Zu: function() { return /* binding */ isInputSet; },
 aH: function() { return /* binding */ layoutOf; },
-k_: function() { return /* binding */ isAdoptedCluster; },
 oK: function() { return /* binding */ DEFAULT_KEEP; },
-p3: function() { return /* binding */ lastFlag; }
+p3: function() { return /* binding */ lastFlag; },
+xI: function() { return /* binding */ individualLayoutOf; }
 });
 var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
 var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
@@ -678,7 +679,11 @@ const withMembersReplaced = (desired, replacements) => {
 		...(forceNewCluster && { forceNewCluster: rename(forceNewCluster) }),
 	};
 };
-const layoutOf = ({ layout, adoptedLayouts = {} }, { name }) => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name] : layout);
+const individualLayoutOf = ({ adoptedLayouts = {} }, { name }) => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name] : undefined);
+const layoutOf = (layouts, member) => individualLayoutOf(layouts, member) ?? layouts.layout;
+const withIndividualLayouts = (desired, layouts) => layouts.length === 0
+	? desired
+	: { ...desired, adoptedLayouts: { ...desired.adoptedLayouts, ...Object.fromEntries(layouts) } };
 const desiredFor = (desired, member) => desired.adoptedLayouts
 	? {
 		...desired,
@@ -687,7 +692,6 @@ const desiredFor = (desired, member) => desired.adoptedLayouts
 	}
 	: desired;
 const describeCluster = ({ members, release }) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(members.length, 'member')} with etcd ${release.version}`;
-const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 
 
 /***/ }),
@@ -1052,6 +1056,47 @@ const splitRanges = (ranges, cheap) => ranges.flatMap(({ from, to }) => {
 
 /***/ }),
 
+/***/ 74133:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+__webpack_require__.d(__webpack_exports__, {
+Gn: function() { return /* binding */ policyOn; },
+US: function() { return /* binding */ policyOf; },
+Zt: function() { return /* binding */ clusterPolicy; },
+ro: function() { return /* binding */ policyAfter; }
+});
+var _desired_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90672);
+
+const OWN = {
+	setsAddresses: true,
+	setsAllFlags: true,
+	setsCa: true,
+	setsCertificate: true,
+	setsDirectories: true,
+	createsAccount: true,
+	managesService: true,
+	installsEtcdctl: true,
+	appliedInputs: _desired_js__WEBPACK_IMPORTED_MODULE_0__/* .RETAINED_INPUTS */ .$A,
+};
+const ADOPTED = {
+	setsAddresses: false,
+	setsAllFlags: false,
+	setsCa: false,
+	setsCertificate: false,
+	setsDirectories: false,
+	createsAccount: false,
+	managesService: false,
+	installsEtcdctl: false,
+	appliedInputs: ['local-http-listener', 'metrics-urls'],
+};
+const policyOf = ({ adopted }) => (adopted ? ADOPTED : OWN);
+const policyOn = ({ adopted }) => (adopted ? ADOPTED : OWN);
+const policyAfter = ({ migrateLayout }, host) => (host.container !== undefined ? ADOPTED : migrateLayout ? OWN : policyOn(host));
+const clusterPolicy = ({ adoptedLayouts }) => (adoptedLayouts ? ADOPTED : OWN);
+
+
+/***/ }),
+
 /***/ 44218:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1136,17 +1181,6 @@ const FIX_NEXT_START = 'run deploy with the version that you want, which checks 
 
 /***/ }),
 
-/***/ 49427:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-__webpack_require__.d(__webpack_exports__, {
-m: function() { return /* binding */ staysInForeignLayout; }
-});
-const staysInForeignLayout = ({ migrateLayout }, { adopted, container }) => container !== undefined || (adopted !== undefined && !migrateLayout);
-
-
-/***/ }),
-
 /***/ 96556:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1175,9 +1209,11 @@ OX: function() { return /* binding */ SERVICE_NAME; },
 Ou: function() { return /* binding */ toolPath; },
 Pc: function() { return /* binding */ dataDirOnHost; },
 UO: function() { return /* binding */ isWithin; },
+VC: function() { return /* binding */ ownFilesDir; },
 _: function() { return /* binding */ RELEASE_STORE; },
 _c: function() { return /* binding */ unitPath; },
 _h: function() { return /* binding */ serviceGroupOf; },
+d: function() { return /* binding */ caFilePaths; },
 "do": function() { return /* binding */ releaseName; },
 e$: function() { return /* binding */ STATE_DIR; },
 e6: function() { return /* binding */ adoptedBinDir; },
@@ -1232,6 +1268,11 @@ const tlsFilePaths = ({ caDir, adopted, }) => {
 	};
 };
 const peerCaPath = (layout) => layout.adopted?.files.peerCa.path ?? tlsFilePaths(layout).ca;
+const caFilePaths = (layout) => [
+	tlsFilePaths(layout).ca,
+	peerCaPath(layout),
+];
+const ownFilesDir = (layout) => layout.adopted ? overridePaths(layout).dir : layout.caDir;
 const serviceGroupOf = ({ serviceUser, adopted }) => adopted?.serviceGroup ?? serviceUser;
 const releaseName = (version, sha256) => `v${version}-${sha256.slice(0, 12)}`;
 const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge';
@@ -2816,7 +2857,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { command, argument } = commandLine;
 	if (command === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(130), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(argument || undefined);
 	}
 	else if (command === 'etcdctl') {
@@ -2828,7 +2869,7 @@ const runCommandLine = async (commandLine) => {
 		await logsCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 24888));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(130), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 24888));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 38570));
 		process.exitCode = await init(commandLine, {
@@ -5050,6 +5091,7 @@ Hv: function() { return /* binding */ splitListenUrl; },
 IX: function() { return /* binding */ isWildcardUrl; },
 Im: function() { return /* binding */ gatewayIsOff; },
 Ip: function() { return /* binding */ METRICS_PORT; },
+Qq: function() { return /* binding */ unitFlags; },
 Sg: function() { return /* binding */ databaseQuota; },
 TL: function() { return /* binding */ TOKEN_FLAG; },
 W4: function() { return /* binding */ coversLoopback; },
@@ -5242,6 +5284,7 @@ const databaseQuota = (desired, name) => {
 	const defaults = inheritedFlags ? [] : TUNING;
 	return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)([...defaults, ...retainedFlagsOf(desired, name)], _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .QUOTA_FLAG */ .EM));
 };
+const unitFlags = (desired, member) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, member).adopted ? undefined : memberFlags((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(desired, member), member);
 
 
 /***/ }),
@@ -6188,6 +6231,7 @@ const configDefaultsNeededBy = ({ name, value }) => value === '' || (0,_flags_ca
 
 __webpack_require__.d(__webpack_exports__, {
 Sz: function() { return /* binding */ formatVariable; },
+aG: function() { return /* binding */ dropInCommand; },
 bC: function() { return /* binding */ specifiersIn; },
 bD: function() { return /* binding */ PROXY_VARIABLES; },
 fZ: function() { return /* binding */ nextStartVariables; },
@@ -6324,6 +6368,18 @@ const MAPPED_BITS = 96;
 // These are functions because Node's first check of an IPv6 address takes milliseconds.
 const allOfIpv4 = () => makeNetwork('::ffff:0:0', MAPPED_BITS);
 const loopbackNetworks = () => [makeNetwork('127.0.0.0', 8), makeNetwork('::1')];
+const dropInCommand = ({ given, }) => {
+	const rows = given.filter(({ kind }) => kind === 'start');
+	const text = rows
+		.map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
+		.join('\n');
+	const argv = (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseExecStart */ .z2)(`[Service]\n${text}\n`);
+	const first = rows.findLast(({ text: line }, index) => line !== '' && !isContinuation(rows, index));
+	return argv === undefined || first === undefined
+		? undefined
+		: { source: `${first.file}, line ${first.line}`, argv };
+};
+const isContinuation = (rows, index) => rows[index - 1]?.text.endsWith('\\') ?? false;
 
 
 /***/ }),
@@ -13625,12 +13681,14 @@ xE: function() { return /* binding */ removeUsersMarker; },
 yw: function() { return /* binding */ ensureUser; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-var _rows_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98621);
-var _run_script_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15687);
-var _scripts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57568);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74133);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5778);
+var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(63869);
+var _rows_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98621);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(57568);
+
 
 
 
@@ -13647,16 +13705,16 @@ const putFiles = async (session, files) => {
 	const contents = files.map(({ content }) => Buffer.from(content));
 	const invalid = files.find(({ path }) => !/^\/[^\n\0]*[^/\n\0]$/.test(path));
 	if (invalid) {
-		throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 			what: `cannot write ${JSON.stringify(invalid.path)}`,
-			where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .describeHost */ .Ys)(session),
+			where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .describeHost */ .Ys)(session),
 			why: 'not an absolute path of a file',
 			state: OLD_FILES_KEPT,
 		});
 	}
 	const result = await session.run({
 		label: `write ${files.map(({ path }) => path).join(', ')}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['put-files'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['put-files'],
 		args: files.flatMap(({ path, mode, owner, group }, index) => [
 			path,
 			mode,
@@ -13674,39 +13732,37 @@ const putFiles = async (session, files) => {
 	};
 	const isNamedInError = ({ path }) => result.stderr.split('\n').includes(path) || result.stderr.includes(temporaryPrefix(path));
 	const { path } = files.find(isNamedInError) ?? files[0];
-	throw (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFailure */ ._I)(session, `cannot write ${path}`, result, {
+	throw (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFailure */ ._I)(session, `cannot write ${path}`, result, {
 		21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_FILES_KEPT },
-		22: { why: `its directory ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path)} does not exist`, state: OLD_FILES_KEPT },
+		22: { why: `its directory ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(path)} does not exist`, state: OLD_FILES_KEPT },
 		23: { state: OLD_FILES_KEPT },
-		24: { why: 'the transfer was cut off', state: OLD_FILES_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
-		25: { state: 'files named before it may already be the new ones', ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
+		24: { why: 'the transfer was cut off', state: OLD_FILES_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_3__/* .RETRY */ .p6 },
+		25: { state: 'files named before it may already be the new ones', ..._failure_js__WEBPACK_IMPORTED_MODULE_3__/* .RETRY */ .p6 },
 	});
 };
 const correctKeyAndEnableService = async (site) => {
 	const { layout } = site;
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(site, {
 		label: 'correct modes, owners and the start at boot',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['fix-key-and-enable'],
-		args: [layout.serviceName, layout.serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).serverKey],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['fix-key-and-enable'],
+		args: [layout.serviceName, layout.serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .tlsFilePaths */ .kT)(layout).serverKey],
 		timeoutMs: 30_000,
 	});
 };
 const ensureDirectories = async (site) => {
-	const { binDir, caDir, dataDir, walDir, serviceUser, serviceName } = site.layout;
-	const { adopted, inheritsDirectories, isLogInWalDir } = site.layout;
-	// Another tool's directories stay as they are.
-	const rootDirs = [binDir, adopted ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dir : caDir];
-	const dataDirs = (adopted ? [] : [dataDir, walDir])
+	const { binDir, dataDir, walDir, serviceUser, inheritsDirectories, isLogInWalDir } = site.layout;
+	const rootDirs = [binDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .ownFilesDir */ .VC)(site.layout)];
+	const dataDirs = ((0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__/* .policyOf */ .US)(site.layout).setsDirectories ? [dataDir, walDir] : [])
 		.filter((path) => path !== '')
 		.sort((a, b) => a.length - b.length);
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(site, {
 		label: 'create directories',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh.directories,
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh.directories,
 		args: [
 			serviceUser,
 			...rootDirs.flatMap((path) => ['shared', '755', 'root', path]),
 			// etcd creates its first WAL next to the WAL directory.
-			...(isLogInWalDir && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir) !== '' ? ['parent', '700', serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir)] : []),
+			...(isLogInWalDir && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(walDir) !== '' ? ['parent', '700', serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(walDir)] : []),
 			...dataDirs.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
 		],
 		timeoutMs: 30_000,
@@ -13719,60 +13775,60 @@ const ensureDirectories = async (site) => {
 			},
 		}),
 	});
-	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout);
+	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_4__/* .nonEmptyLines */ .yw)(stdout);
 };
-const writeBootstrapMarker = (site, text) => writeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .bootstrapMarkerPath */ .iI)(site.layout.serviceName), text);
-const writeDowngradeMarker = (site) => writeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName), 'to be cancelled\n');
-const removeDowngradeMarker = (site) => removeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName));
-const usersMarkerPath = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${layout.serviceName}/users`;
+const writeBootstrapMarker = (site, text) => writeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .bootstrapMarkerPath */ .iI)(site.layout.serviceName), text);
+const writeDowngradeMarker = (site) => writeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName), 'to be cancelled\n');
+const removeDowngradeMarker = (site) => removeMarker(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName));
+const usersMarkerPath = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .STATE_DIR */ .e$}/${layout.serviceName}/users`;
 const writeUsersMarker = (site) => writeMarker(site, usersMarkerPath(site), 'to be tried\n');
 const removeUsersMarker = (site) => removeMarker(site, usersMarkerPath(site));
 const writeMarker = async (session, path, text) => {
-	const directory = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path);
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	const directory = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(path);
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label: `create ${directory}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['make-state-directory'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['make-state-directory'],
 		args: [directory],
 		timeoutMs: 15_000,
 	});
 	await putFiles(session, [rootOnlyFile(path, text)]);
 };
 const removeMarker = async (session, path) => {
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label: `remove ${path}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['remove-marker'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['remove-marker'],
 		args: [path],
 		timeoutMs: 15_000,
 	});
 };
 const missingFilesCommand = (unit, paths) => ({
 	label: 'look for etcdctl and the certificate',
-	script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['missing-files'],
+	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['missing-files'],
 	args: [unit, ...paths],
 	timeoutMs: 5000,
 });
 const findMissingFiles = async (session, query) => {
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, query);
-	const rowsOf = (0,_rows_js__WEBPACK_IMPORTED_MODULE_6__/* .rowsByKey */ .E)(stdout);
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, query);
+	const rowsOf = (0,_rows_js__WEBPACK_IMPORTED_MODULE_7__/* .rowsByKey */ .E)(stdout);
 	return {
 		missing: rowsOf('missing').flatMap(([path]) => path || []),
-		unit: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(rowsOf('unit')[0]?.[0]),
+		unit: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_4__/* .fromBase64 */ .Ey)(rowsOf('unit')[0]?.[0]),
 	};
 };
 const readPublicFile = async (session, path) => {
 	const { code, stdout } = await session.run({
 		label: `read ${path}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['read-public-file'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['read-public-file'],
 		args: [path],
 		timeoutMs: 15_000,
 	});
 	return code === 0 ? stdout : '';
 };
 const removeRetiredUnit = async (site, unit) => {
-	const path = `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC}/${unit}`;
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	const path = `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .UNIT_DIR */ .vC}/${unit}`;
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(site, {
 		label: `remove ${path}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['remove-retired-unit'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['remove-retired-unit'],
 		args: [path],
 		timeoutMs: 60_000,
 	});
@@ -13780,36 +13836,36 @@ const removeRetiredUnit = async (site, unit) => {
 };
 const OLD_UNIT_KEPT = 'the old unit is untouched';
 const putUnit = async (site, text, unitDir) => {
-	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(site.layout, unitDir);
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .unitPath */ ._c)(site.layout, unitDir);
 	const content = Buffer.from(text);
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(site, {
 		label: `write ${path} and have systemd read it`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['put-unit'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['put-unit'],
 		args: [path, String(content.length)],
 		stdin: content,
 		timeoutMs: 60_000,
 		what: `cannot write ${path}`,
 		failures: ({ stderr }) => ({
 			23: { state: OLD_UNIT_KEPT },
-			24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
+			24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_3__/* .RETRY */ .p6 },
 			25: { state: 'the new unit is in place, but may be gone after a power loss; no service was restarted' },
 			26: {
 				why: `systemctl daemon-reload failed: ${stderr.trim()}`,
 				state: 'the new unit is in place, and no service was restarted',
-				...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`} there`),
+				...(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .retryAfter */ .P9)(`run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`} there`),
 			},
 		}),
 	});
 };
 const ensureUser = async (session, user) => {
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label: `create user ${user}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['make-user'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['make-user'],
 		args: [user],
 		timeoutMs: 30_000,
 		what: `cannot create the system user ${user}`,
 		failures: {
-			21: { why: 'the host has neither useradd nor adduser', ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryAfter */ .P9)(`create the user ${user}`) },
+			21: { why: 'the host has neither useradd nor adduser', ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .retryAfter */ .P9)(`create the user ${user}`) },
 		},
 	});
 	return stdout.includes('made');
@@ -15824,18 +15880,20 @@ v3: function() { return /* binding */ writeAuditEntry; },
 xq: function() { return /* binding */ enableAndStart; },
 zl: function() { return /* binding */ readServiceState; }
 });
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-var _run_script_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15687);
-var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
-var _site_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37451);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+var _site_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(37451);
+
 
 
 
 
 
 const parseServiceState = (lines) => {
-	const values = new Map(lines.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .splitOnce */ .E2)(line, '=')));
+	const values = new Map(lines.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .splitOnce */ .E2)(line, '=')));
 	const number = (name) => Number(values.get(name) ?? 0) || 0;
 	// Drop-ins that a distribution installs for all services are left out.
 	const dropIns = (values.get('DropInPaths') ?? '').split(' ').filter((path) => path.includes('.service.d/'));
@@ -15845,7 +15903,7 @@ const parseServiceState = (lines) => {
 	// systemd keeps the time of the last stop while the service runs again.
 	const downSince = /^(?:inactive|failed)$/.test(activeState) ? values.get('InactiveEnterTimestamp') : '';
 	const startRefused = failed('Condition') ? 'condition' : failed('Assert') ? 'assert' : undefined;
-	const all = (name) => lines.flatMap((line) => (line.startsWith(`${name}=`) ? (0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .splitOnce */ .E2)(line, '=')[1] : []));
+	const all = (name) => lines.flatMap((line) => (line.startsWith(`${name}=`) ? (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .splitOnce */ .E2)(line, '=')[1] : []));
 	// Units that depend on etcd: running, recorded as stopped by a run, and enabled but not running.
 	const [dependents, notedDependents, idleDependents] = [all('Dependent'), all('Noted'), all('Idle')];
 	// Dependent units that a run has failed to start again.
@@ -15873,9 +15931,9 @@ const parseServiceState = (lines) => {
 const AWAIT_START_CENTISECONDS = '100';
 const readServiceState = async (site, { awaitsStart = false } = {}) => {
 	const { serviceName } = site.layout;
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
 		label: `inspect ${serviceName}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['service-state'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['service-state'],
 		args: [serviceName, ...(awaitsStart ? [AWAIT_START_CENTISECONDS] : [])],
 		timeoutMs: 15_000,
 		what: `cannot read the state of the service ${serviceName}`,
@@ -15884,17 +15942,17 @@ const readServiceState = async (site, { awaitsStart = false } = {}) => {
 };
 const awaitInitialCheck = (site, timeoutMs) => site.run({
 	label: 'check whether the initial corruption check has finished',
-	script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['await-initial-check'],
+	script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['await-initial-check'],
 	args: [site.layout.serviceName, String(Math.ceil(timeoutMs / 1000))],
 	timeoutMs: timeoutMs + 15_000,
 });
-const serviceStatus = async (site) => readDiagnostic(site, 'status', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['service-status']);
-const serviceJournal = async (site, lines) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['service-journal'], [String(lines)]);
-const lastStartJournal = async (site) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['last-start']);
-const lastCrashJournal = async (site) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['last-crash']);
-const rejectedConnections = async (site) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['rejected-connections']);
+const serviceStatus = async (site) => readDiagnostic(site, 'status', _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['service-status']);
+const serviceJournal = async (site, lines) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['service-journal'], [String(lines)]);
+const lastStartJournal = async (site) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['last-start']);
+const lastCrashJournal = async (site) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['last-crash']);
+const rejectedConnections = async (site) => readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['rejected-connections']);
 const peersWithOpenStream = async (site, ids) => {
-	const lines = await readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['raft-streams'], ids);
+	const lines = await readDiagnostic(site, 'journal', _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['raft-streams'], ids);
 	return ids.filter((id) => lines.split('\n').includes(id));
 };
 const readDiagnostic = async (site, subject, script, moreArgs = []) => {
@@ -15925,18 +15983,18 @@ const parseAuditLine = (line) => {
 	return member === undefined ? undefined : { member, what, service };
 };
 const writeAuditEntry = async (site, entry) => {
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
 		label: 'write a line into the journal',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh.audit,
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh.audit,
 		args: [auditLine(site, entry)],
 		timeoutMs: 15_000,
 		what: 'cannot write into the journal',
 	});
 };
 const walDirectoryExists = async (session, directory) => {
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
 		label: 'look for the log of the member',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['wal-exists'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['wal-exists'],
 		args: [directory],
 		timeoutMs: 15_000,
 		what: `cannot look for ${directory}`,
@@ -15945,9 +16003,9 @@ const walDirectoryExists = async (session, directory) => {
 };
 const enableAndStart = async (site, until) => {
 	const { serviceName } = site.layout;
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
 		label: `start ${serviceName}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['start-service'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['start-service'],
 		args: [serviceName, ...(until ? [String(until.listensOn)] : [])],
 		timeoutMs: 60_000,
 		what: `cannot start the service ${serviceName}`,
@@ -15955,24 +16013,24 @@ const enableAndStart = async (site, until) => {
 };
 const startStopped = async (site) => {
 	const { serviceName } = site.layout;
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
 		label: `start ${serviceName} again`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['start-stopped'],
-		args: [serviceName, ...(site.layout.adopted ? ['adopted'] : [])],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['start-stopped'],
+		args: [serviceName, ...((0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOf */ .US)(site.layout).managesService ? [] : ['adopted'])],
 		timeoutMs: 120_000,
 		what: `cannot start the service ${serviceName}`,
 	});
 };
 const restartService = async (site, killAfterSeconds) => {
 	const { serviceName } = site.layout;
-	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_1__/* .runScript */ .j3)(site, {
+	await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
 		label: `restart ${serviceName}`,
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['restart-service'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['restart-service'],
 		args: [
 			serviceName,
-			`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}`,
+			`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}`,
 			killAfterSeconds ? String(killAfterSeconds) : '',
-			...(site.metricsUrl === undefined ? [] : (0,_site_js__WEBPACK_IMPORTED_MODULE_3__/* .socketOnHost */ .dh)(site, site.metricsUrl)),
+			...(site.metricsUrl === undefined ? [] : (0,_site_js__WEBPACK_IMPORTED_MODULE_4__/* .socketOnHost */ .dh)(site, site.metricsUrl)),
 		],
 		timeoutMs: 120_000,
 		what: `cannot restart the service ${serviceName}`,
@@ -22839,6 +22897,86 @@ const observedComparison = ({ cluster, silentMembers = [] }) => {
 
 /***/ }),
 
+/***/ 45464:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+__webpack_require__.d(__webpack_exports__, {
+FU: function() { return /* binding */ withDiscovery; },
+av: function() { return /* binding */ membersWithOtherPair; },
+iv: function() { return /* binding */ discoveredSettings; },
+s8: function() { return /* binding */ isLayoutKnown; }
+});
+/* unused harmony exports withAdoptedFacts, withDiscoveredFacts */
+var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69854);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _host_as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
+var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1472);
+
+
+
+
+
+const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
+const withChecksumChanges = (host, checksumChanges) => {
+	const { configChangedSince, ...adopted } = host.adopted;
+	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
+	return {
+		...host,
+		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_4__/* .changedByChecksum */ .d)(checksumChanges, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .caFilePaths */ .d)(adopted.layout)) ?? host.caChangedSince,
+	};
+};
+const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
+	const { layout } = facts.adopted;
+	const quotaBytes = layout.adopted?.quotaBytes;
+	const releaseInBinDir = host.binaries.etcd?.version;
+	return {
+		...host,
+		...facts,
+		...(releaseInBinDir && { releaseInBinDir }),
+		...(quotaBytes && { quotaBytes }),
+		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
+		process: host.process && { ...host.process, caChangedSince },
+		environment: { ...host.environment, given: serviceVariables },
+		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
+	};
+};
+const withDiscoveredFacts = async (site, facts) => {
+	const { discovery } = site;
+	const host = discovery?.owner && discovery.serviceName === undefined
+		? { ...facts, container: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+		: facts;
+	if (typeof discovery?.toolsOrReason !== 'object')
+		return host;
+	const { programs, tls } = discovery.toolsOrReason;
+	const { ca, certificate } = discovery.pems;
+	const unversioned = { sha256: '-', version: '' };
+	const file = (text) => tls && { path: '', mode: '', owner: '', text };
+	return {
+		...host,
+		hasMemberData: true,
+		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
+		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
+		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
+		files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
+	};
+};
+const withDiscovery = async (site, { host, checksumChanges }, adopted) => adopted
+	? withAdoptedFacts(host, withChecksumChanges(adopted, checksumChanges))
+	: withDiscoveredFacts(site, host);
+const membersWithOtherPair = (sites) => sites.flatMap((site) => {
+	const { files, clientPair } = site.layout.adopted ?? {};
+	const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path;
+	return pairCertificate !== undefined && pairCertificate !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .clientToolsOf */ .KS)(site)?.tls?.certificate
+		? site.member
+		: [];
+});
+const discoveredSettings = ({ discovery }, host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host.adopted?.config ? host : { ...host, config: discovery?.config });
+
+
+/***/ }),
+
 /***/ 59594:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -24753,19 +24891,19 @@ c4: function() { return /* binding */ READ_USERS; },
 cG: function() { return /* binding */ queryAuthEnabled; }
 });
 var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49427);
-var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
-var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
-var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70333);
-var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34293);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74133);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98898);
+var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
+var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51462);
+var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(70333);
+var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34293);
 var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(729);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
-var _failure_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1633);
-var _host_as_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(2831);
-var _gateway_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(59594);
-var _user_calls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66893);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
+var _failure_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(1633);
+var _discovered_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(45464);
+var _gateway_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(59594);
+var _user_calls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(66893);
 
 
 
@@ -24785,7 +24923,7 @@ const mayHave34 = (hosts, cluster, clusterVersion = '') => [
 	clusterVersion,
 	...hosts.map(({ binaries }) => binaries.etcd?.version ?? ''),
 	...(cluster?.statuses ?? []).map(({ version }) => version),
-].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(version) === '3.4');
+].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_12__/* .minorOf */ .Hs)(version) === '3.4');
 const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics, cluster, clusterVersion }) => {
 	const hosts = members.map(({ host }) => host);
 	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
@@ -24797,21 +24935,21 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 	if (!voter)
 		return { usersUnread: 'no member answers' };
 	try {
-		const { roleNames, ...accounts } = await queryUsers((0,_user_calls_js__WEBPACK_IMPORTED_MODULE_10__/* .callRunnerOn */ .U)(voter.observed, READ_USERS), {
+		const { roleNames, ...accounts } = await queryUsers((0,_user_calls_js__WEBPACK_IMPORTED_MODULE_11__/* .callRunnerOn */ .U)(voter.observed, READ_USERS), {
 			names: relevantUserNames(desired, hosts),
 			isOn34: mayHave34(hosts, cluster, clusterVersion),
 		});
-		const withOtherPair = membersWithOtherPair(members.map(({ site }) => site));
+		const withOtherPair = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_9__/* .membersWithOtherPair */ .av)(members.map(({ site }) => site));
 		return { users: { ...accounts, roles: [], withOtherPair } };
 	}
 	catch (error) {
-		return { usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_7__/* .errorClause */ .Y7)(error) };
+		return { usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_8__/* .errorClause */ .Y7)(error) };
 	}
 };
 const mayIssueNewName = (desired, hosts) => {
 	const { clients = [], subject } = desired.certificates;
-	const getsNewName = (host) => !(0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__/* .staysInForeignLayout */ .m)(desired, host) &&
-		(!host.hasMemberData || (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .commonNameIn */ .cp)(subject));
+	const getsNewName = (host) => (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__/* .policyAfter */ .ro)(desired, host).setsCertificate &&
+		(!host.hasMemberData || (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .commonNameIn */ .cp)(subject));
 	return clients.length > 0 || hosts.some(getsNewName);
 };
 const withObservedUsers = async (desired, { sites, observed }, passwords, optionsFor) => {
@@ -24819,16 +24957,16 @@ const withObservedUsers = async (desired, { sites, observed }, passwords, option
 	if (!(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .managesUsers */ .F8)(desired) || cluster === undefined)
 		return observed;
 	const isLearner = (name) => cluster.members.some((row) => row.name === name && row.isLearner);
-	const [serving] = (0,_gateway_js__WEBPACK_IMPORTED_MODULE_9__/* .memberSites */ .$f)({ members: [...desired.members, ...(desired.leaving ?? [])] }, sites).flatMap(({ member, site }) => {
+	const [serving] = (0,_gateway_js__WEBPACK_IMPORTED_MODULE_10__/* .memberSites */ .$f)({ members: [...desired.members, ...(desired.leaving ?? [])] }, sites).flatMap(({ member, site }) => {
 		const host = hosts.find((candidate) => candidate.member === member.name);
 		const serves = host?.process && !isLearner(member.name) && !silentMembers.some((one) => one.member === member.name);
 		return serves && host.service.activeState === 'active'
-			? { member: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .atCurrentAddress */ .D2)(member, host), site }
+			? { member: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .atCurrentAddress */ .D2)(member, host), site }
 			: [];
 	});
 	if (!serving)
 		return { ...observed, usersUnread: silentMembers[0]?.reason ?? 'no member answers' };
-	const run = (0,_user_calls_js__WEBPACK_IMPORTED_MODULE_10__/* .callRunnerOn */ .U)(serving, READ_USERS, optionsFor?.(serving.site));
+	const run = (0,_user_calls_js__WEBPACK_IMPORTED_MODULE_11__/* .callRunnerOn */ .U)(serving, READ_USERS, optionsFor?.(serving.site));
 	const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion);
 	try {
 		const names = relevantUserNames(desired, hosts);
@@ -24838,10 +24976,10 @@ const withObservedUsers = async (desired, { sites, observed }, passwords, option
 		const declared = (desired.users ?? []).filter(({ name }) => accounts.isOn && name !== desired.etcdUser);
 		const passwordsToTest = new Map(declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)]] : [])));
 		const users = await comparePasswords(run, accounts.users, passwordsToTest);
-		return { ...observed, users: { ...accounts, users, roles, withOtherPair: membersWithOtherPair(sites) } };
+		return { ...observed, users: { ...accounts, users, roles, withOtherPair: (0,_discovered_js__WEBPACK_IMPORTED_MODULE_9__/* .membersWithOtherPair */ .av)(sites) } };
 	}
 	catch (error) {
-		return { ...observed, usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_7__/* .errorClause */ .Y7)(error) };
+		return { ...observed, usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_8__/* .errorClause */ .Y7)(error) };
 	}
 };
 const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
@@ -24851,60 +24989,53 @@ const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
 		_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl,
 		etcdUser ?? '',
 		(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .commonNameIn */ .cp)(certificates.subject),
-		...hosts.flatMap(({ files }) => [files.serverCertificate, files.peerCertificate].map((file) => (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__/* .commonNameOf */ .K)(file?.text ?? ''))),
+		...hosts.flatMap(({ files }) => [files.serverCertificate, files.peerCertificate].map((file) => (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .commonNameOf */ .K)(file?.text ?? ''))),
 	];
 	return [...new Set(names)].filter((name) => name !== '').sort();
 };
-const membersWithOtherPair = (sites) => sites.flatMap((site) => {
-	const { files, clientPair } = site.layout.adopted ?? {};
-	const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path;
-	return pairCertificate !== undefined && pairCertificate !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_8__/* .clientToolsOf */ .KS)(site)?.tls?.certificate
-		? site.member
-		: [];
-});
 const stdoutOrThrow = (result) => {
 	if (result?.code === 0)
 		return result.stdout;
-	throw new Error(result ? (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlError */ .W3)(result) : 'etcdctl did not run');
+	throw new Error(result ? (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .etcdctlError */ .W3)(result) : 'etcdctl did not run');
 };
 const INVALID_LOGIN = {
 	args: ['member', 'list'],
-	rpc: _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS_RPC */ .ys,
+	rpc: _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_4__/* .MEMBERS_RPC */ .ys,
 	login: { user: 'etcd-deploy-nobody', password: () => 'nothing' },
 	toleratedError: 'authentication failed',
 };
 const queryAuthEnabled = async (run) => {
 	const [login] = await run([INVALID_LOGIN]);
-	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
+	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
 };
 const accountCalls = (names) => [
-	_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.listUsers(),
-	...names.map((name) => ({ ..._etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.getUser(name), toleratedError: 'user name not found' })),
+	_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .AUTH */ .J$.listUsers(),
+	...names.map((name) => ({ ..._etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .AUTH */ .J$.getUser(name), toleratedError: 'user name not found' })),
 ];
 const parseAccountResults = (names, [list, ...userResults]) => {
-	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
-	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
+	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
+	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
 	return { names: all, users };
 };
 const queryAccounts = async (run, names) => parseAccountResults(names, await run(accountCalls(names)));
 const queryUsers = async (run, { names, isOn34 }) => {
 	const [status, roleList, ...accounts] = await run([
-		isOn34 ? INVALID_LOGIN : _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.status(),
-		_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.listRoles(),
+		isOn34 ? INVALID_LOGIN : _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .AUTH */ .J$.status(),
+		_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .AUTH */ .J$.listRoles(),
 		...accountCalls(names),
 	]);
-	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
-	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
+	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
+	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
 };
 const queryRoles = async (run, names) => {
-	const answers = await run(names.map((role) => _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.getRole(role)));
-	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
+	const answers = await run(names.map((role) => _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .AUTH */ .J$.getRole(role)));
+	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
 };
 const comparePasswords = async (run, users, passwords) => {
 	const names = users.map(({ name }) => name).filter((name) => passwords.has(name));
 	const answers = await run(names.map((name) => ({
 		// Every user may read its own account.
-		..._etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.getUser(name),
+		..._etcd_api_users_js__WEBPACK_IMPORTED_MODULE_5__/* .AUTH */ .J$.getUser(name),
 		login: { user: name, password: () => passwords.get(name) },
 		toleratedError: 'authentication failed',
 	})));
@@ -24912,7 +25043,7 @@ const comparePasswords = async (run, users, passwords) => {
 		if (!names.includes(user.name))
 			return user;
 		const answer = answers[names.indexOf(user.name)];
-		const refusal = answer && answer.code !== 0 ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(answer.stderr) : undefined;
+		const refusal = answer && answer.code !== 0 ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .authenticationRefusal */ .dz)(answer.stderr) : undefined;
 		if (refusal?.cause === 'password')
 			return { ...user, password: refusal.message.endsWith('was given') ? 'none' : 'different' };
 		stdoutOrThrow(answer);
@@ -26394,16 +26525,18 @@ oD: function() { return /* binding */ unsafeDataDirectoryFindings; },
 q0: function() { return /* binding */ dropInRemarks; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
 var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
 var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
 var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
 var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80889);
-var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
 var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
-var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6651);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6651);
+
 
 
 
@@ -26417,10 +26550,12 @@ var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6651);
 
 const unitValue = ({ service }, name) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? '';
 const hasSandbox = (host) => ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'));
-const unsafeDataDirectoryFindings = ({ adopted, dataDir, exposedParents = [], }) => {
-	if (adopted?.layout.serviceUser !== 'root')
+const unsafeDataDirectoryFindings = (host) => {
+	const { dataDir, exposedParents = [] } = host;
+	const { foundLayout } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host);
+	if (foundLayout?.serviceUser !== 'root')
 		return [];
-	const ownedByOthers = (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
+	const ownedByOthers = (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', foundLayout.dataDir);
 	const writableByOthers = exposedParents
 		.filter(({ of: leadsTo }) => leadsTo === 'data' || leadsTo === 'wal')
 		.map(({ path }) => path);
@@ -26435,7 +26570,7 @@ const layoutFindings = (desired, host) => {
 	const { explicitLayout: explicit = {}, etcd } = desired;
 	const { layout } = host.adopted;
 	const requestedWalDir = explicit.walDir === layout.walDir ? undefined : explicit.walDir;
-	const requestedHardening = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'hardening') ? String(etcd.hardening) : undefined;
+	const requestedHardening = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'hardening') ? String(etcd.hardening) : undefined;
 	const comparisons = [
 		['data-dir', explicit.dataDir, layout.dataDir],
 		['wal-dir', requestedWalDir, layout.walDir.replace(/\/wal$/, '')],
@@ -26465,12 +26600,12 @@ const adoptedUnitWarnings = (desired, host) => {
 			'',
 		];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandboxAdvice}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandboxAdvice}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
 			settings.value('initial-cluster-state') !== 'existing', `etcd would bootstrap an empty cluster if most members lost their disks; ${emptyStartAdvice}`),
 		...unsafeDataDirectoryFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${moveAdvice}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${moveAdvice}`),
 	];
 };
 const TOOL_SIGNATURES = [
@@ -26496,18 +26631,18 @@ const dropInRemarks = (host, version, baseline) => {
 	const { program: theirBinary, layout } = host.adopted;
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
 	const isUnused = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd') !== theirBinary.path && theirBinary.version !== '';
-	const isNewer = isUnused && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([theirBinary.version], version);
+	const isNewer = isUnused && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([theirBinary.version], version);
 	const unusedNote = `${theirBinary.path} is ${theirBinary.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`;
 	const { changes = [], findings = [], unappliedInputs = [] } = baseline ?? {};
 	const inputs = unappliedInputs.join(' and ');
 	return {
-		notes: [managingToolNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isUnused && !isNewer, unusedNote)],
+		notes: [managingToolNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isUnused && !isNewer, unusedNote)],
 		warnings: [
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isNewer, `${unusedNote}; set version to ${theirBinary.version} to follow it`),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isNewer, `${unusedNote}; set version to ${theirBinary.version} to follow it`),
 			...findings.map(({ problem, next, advisedFlags }) => ({ text: `${problem}; ${next}`, advisedFlags })),
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(changes.length > 0 && findings.length === 0, unappliedInputs.length > 0
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(changes.length > 0 && findings.length === 0, unappliedInputs.length > 0
 				? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
-				: `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${(0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__/* .hiddenEditAdvice */ .p)(host)}`),
+				: `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${(0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .hiddenEditAdvice */ .p)(host)}`),
 		],
 	};
 };
@@ -26983,21 +27118,13 @@ const whyConfigIsRefused = (member, host, { holdsData }) => {
 		return OTHER_URLS;
 	return skipsSyncs(settings.value('unsafe-no-fsync')) ? NO_SYNC : undefined;
 };
-const editedSettings = (desired, host) => {
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host))
-		return (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartOfAdopted */ .qe)(host);
-	const start = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)(desired, host);
-	return start?.commandOverride
-		? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .resolveSettings */ .Mo)({ ...start, argv: start.commandOverride.argv })
-		: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host);
-};
 const refusedEditFindings = (desired, observed, member, facts) => {
 	const [host, edits] = [(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member), pendingEdits(desired, observed, member)];
 	const { version = '', dbSize = 0 } = observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {};
 	const installed = host.binaries.etcd?.version || version;
 	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectedSettings */ .gu)({
 		version: installed,
-		settings: editedSettings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__/* .desiredFor */ .ER)(desired, member), host),
+		settings: (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .installationOn */ .ae)(host).nextStart,
 	});
 	return edits.flatMap((edit) => {
 		const invalid = rejected.find(({ flags }) => edit.kind === 'config file' || flags.includes(edit.name));
@@ -27049,11 +27176,13 @@ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require_
 var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75341);
 var _etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(63074);
 var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61314);
-var _message_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(9568);
+var _message_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(9568);
 var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(14839);
 var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
-var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(34321);
+
 
 
 
@@ -27077,7 +27206,7 @@ const nextStartOf = (desired, { environment }) => {
 	const unset = desired.etcd.keepProxy ? [] : _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD;
 	return {
 		variables: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartVariables */ .fZ)(environment, { without: unit, unset }),
-		commandOverride: dropInCommand(environment),
+		commandOverride: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .dropInCommand */ .aG)(environment),
 		missingEnvFiles: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
 	};
 };
@@ -27087,18 +27216,6 @@ const missingEnvironmentFiles = (rows) => rows
 const wantedFlags = (desired, member) => ((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)((0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .wantedUnit */ .uM)(desired, member)) ?? [])
 	.slice(1)
 	.flatMap((arg) => /^--([^=]+)=/.exec(arg)?.[1] ?? []);
-const dropInCommand = ({ given }) => {
-	const rows = given.filter(({ kind }) => kind === 'start');
-	const text = rows
-		.map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
-		.join('\n');
-	const argv = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)(`[Service]\n${text}\n`);
-	const first = rows.findLast(({ text: line }, index) => line !== '' && !isContinuation(rows, index));
-	return argv === undefined || first === undefined
-		? undefined
-		: { source: `${first.file}, line ${first.line}`, argv };
-};
-const isContinuation = (rows, index) => rows[index - 1]?.text.endsWith('\\') ?? false;
 const environmentFindings = (desired, member, host) => {
 	const start = nextStartOf(desired, host);
 	const rejected = flagValueFindings(desired, member, host);
@@ -27121,16 +27238,10 @@ const flagValueFindings = (desired, member, host) => {
 	});
 	return (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedSettingFindings */ .bw)({ version: desired.release.version, settings }, { version: host.binaries.etcd?.version ?? '', settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host) });
 };
-const forceFlagFindings = (desired, host) => {
-	const start = host.adopted ? undefined : nextStartOf(desired, host);
-	// A drop-in may start another command than the unit.
-	return forceFlagFindingsIn(start?.commandOverride
-		? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ ...start, argv: start.commandOverride.argv })
-		: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .unitSettings */ .Ys)(host));
-};
+const forceFlagFindings = (host) => forceFlagFindingsIn((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_13__/* .installationOn */ .ae)(host).nextStart);
 const forceFlagFindingsIn = (settings) => {
 	const { value = '', source } = settings?.get('force-new-cluster') ?? {};
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
 		kind: 'force-flag-left',
 		problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
 		next: `remove that setting there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
@@ -27139,8 +27250,8 @@ const forceFlagFindingsIn = (settings) => {
 const settingsCheck = {
 	name: 'settings of the next start',
 	blocks: ['start'],
-	find: ({ desired, host }) => [
-		...forceFlagFindings(desired, host),
+	find: ({ host }) => [
+		...forceFlagFindings(host),
 		...missingFileFindings({ missingEnvFiles: missingEnvironmentFiles(host.environment?.given ?? []) }),
 	],
 };
@@ -27179,7 +27290,7 @@ const dropInCommandFindings = ({ commandOverride }, unitText, host) => {
 		return [];
 	const differs = commandOverride.argv[0] !== wanted[0] ||
 		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .flagChanges */ .Ut)(commandOverride.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(differs, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(differs, {
 		kind: 'drop-in-replaces-command',
 		problem: `a drop-in overrides the command in its unit (${commandOverride.source})`,
 		next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
@@ -27230,7 +27341,7 @@ const tlsPolicyWarnings = ({ certificates }, variables) => {
 	const settings = new Map(value.split(',').map((one) => splitSetting(one)));
 	const invalidWarnings = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
 		const policy = settings.get(name) ?? '';
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
 	});
 	if (settings.get('tlsauth') !== 'no256ecc')
 		return invalidWarnings;
@@ -27238,8 +27349,8 @@ const tlsPolicyWarnings = ({ certificates }, variables) => {
 	const ca = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__/* .readCertificate */ .w$)(certificates.issuerPem ?? certificates.caPem)?.key ?? '';
 	return [
 		...invalidWarnings,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${rejectionPrefix} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${rejectionPrefix} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${rejectionPrefix} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${rejectionPrefix} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
 	];
 };
 const splitSetting = (setting) => {
@@ -27251,7 +27362,7 @@ const environmentNotesAndWarnings = (desired, observed) => {
 	const requested = (0,_etcd_unit_service_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .variablesIn */ .DF)(desired.etcd.systemdSettings).map(({ name }) => name);
 	const isInherited = ({ name }) => !requested.includes(name);
 	const members = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
 		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []).filter(isInherited);
 		const now = runningVariables(host)?.filter(isInherited);
 		// `now` has the variables of the process (undefined if unknown), and `next` those of the next start.
@@ -27272,20 +27383,20 @@ const environmentNotesAndWarnings = (desired, observed) => {
 						advisedFlags: [],
 					};
 			}),
-			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, warning))),
+			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_16__/* .ofMember */ .mB)(member, warning))),
 		],
 		notes: members.flatMap(({ member, now, next, used }) => [
 			...used
 				.filter(({ name }) => !differing.includes(name))
-				.map((variable) => (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} comes from ${variableSource(variable, next)}, and is in effect`)),
+				.map((variable) => (0,_message_js__WEBPACK_IMPORTED_MODULE_16__/* .ofMember */ .mB)(member, `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} comes from ${variableSource(variable, next)}, and is in effect`)),
 			...names
 				.filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
-				.map((name) => (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
+				.map((name) => (0,_message_js__WEBPACK_IMPORTED_MODULE_16__/* .ofMember */ .mB)(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
 			...next.flatMap((variable) => {
 				const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .whyVariableIgnored */ .bB)(version, variable.name, variable.value ?? '');
 				if (why === undefined)
 					return [];
-				return (0,_message_js__WEBPACK_IMPORTED_MODULE_15__/* .ofMember */ .mB)(member, `etcd ${version} ignores ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} in ${variable.source} (${why})`);
+				return (0,_message_js__WEBPACK_IMPORTED_MODULE_16__/* .ofMember */ .mB)(member, `etcd ${version} ignores ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} in ${variable.source} (${why})`);
 			}),
 		]),
 	};
@@ -29187,23 +29298,25 @@ const adviceOnSameServiceName = (desired, member, host) => {
 __webpack_require__.d(__webpack_exports__, {
 M: function() { return /* binding */ replacedUnits; }
 });
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
-var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
 
 
 
-const isRetired = ({ unitText = '', state, enabled, dataIn }) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru)(unitText) && ['inactive', 'failed'].includes(state) && !enabled && dataIn.length === 0;
+
+const isRetired = ({ unitText = '', state, enabled, dataIn }) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitText) && ['inactive', 'failed'].includes(state) && !enabled && dataIn.length === 0;
 const replacedUnits = (layout, member, { otherStoppedEtcds = [] }) => {
 	const isReplaced = (unit) => {
-		const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .startSettings */ .Y_)(unit);
+		const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(unit);
 		return (settings !== undefined &&
 			(settings.path('data-dir') === layout.dataDir ||
-				(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(settings.path('cert-file')) === layout.caDir ||
+				(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(settings.path('cert-file')) === layout.caDir ||
 				settings.urls('initial-advertise-peer-urls').includes(member.peerUrl)));
 	};
-	return otherStoppedEtcds
-		.filter((unit) => !layout.adopted && unit.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && isRetired(unit) && isReplaced(unit))
+	return ((0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOf */ .US)(layout).managesService ? otherStoppedEtcds : [])
+		.filter((unit) => unit.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout) && isRetired(unit) && isReplaced(unit))
 		.map(({ name }) => name);
 };
 
@@ -29328,7 +29441,6 @@ kN: function() { return /* binding */ untranslatedFlagFindings; },
 ps: function() { return /* binding */ isMinorDowngrade; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
 var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
 var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
 var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
@@ -29336,7 +29448,7 @@ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_r
 var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
 var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-var _message_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(9568);
+var _message_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(9568);
 var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
 var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
 /*
@@ -29344,7 +29456,6 @@ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
  * etcd's downgrade, which it does to downgrade or to have raft snapshots saved. A downgrade without a marker
  * file was enabled by a person, and is never cancelled.
  */
-
 
 
 
@@ -29398,7 +29509,7 @@ const downgradeEnableFindings = (changes) => {
 		}),
 	];
 };
-const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member, adoptedDropIn, version }) => (adoptedDropIn ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .desiredFor */ .ER)(desired, member), member))
+const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member, version }) => ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .unitFlags */ .Qq)(desired, member) ?? [])
 	.filter((flag) => (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .isTooNew */ .lA)(desired.release.version, flag))
 	.map(({ name, value }) => ({
 	kind: 'flag-unknown-to-release',
@@ -29413,7 +29524,7 @@ const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member
 })));
 const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ member, host, version }) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value = '', source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isRemovedFlag */ .Td)(version, { name, value }) &&
 	!(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isRemovedFlag */ .Td)(release.version, { name, value }) &&
-	(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .translateFlag */ .bE)(version, { name, value }) === undefined, (0,_message_js__WEBPACK_IMPORTED_MODULE_11__/* .ofMember */ .mB)(member.name, `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`))));
+	(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .translateFlag */ .bE)(version, { name, value }) === undefined, (0,_message_js__WEBPACK_IMPORTED_MODULE_10__/* .ofMember */ .mB)(member.name, `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`))));
 
 
 /***/ }),
@@ -29715,7 +29826,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	}
 	return {
 		...unlimited,
-		changes: changes.map((change) => change.down ? change : { ...change, restartCauses: new Map(), rewritesUnit: false }),
+		changes: changes.map((change) => change.down ? change : { ...change, restartCauses: new Map(), unitFiles: [] }),
 		notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
 	};
 };
@@ -29767,7 +29878,7 @@ var _raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(55310)
 
 
 const checkRelease = (desired, { cluster, upgrade }, changes, later) => {
-	const [first] = desired.members;
+	const first = desired.members.find((member) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .unitFlags */ .Qq)(desired, member));
 	return (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .checkUpgrade */ .l2)({
 		from: changes.map(({ member, version, keepsVersion }) => ({
 			...cluster?.statuses?.find((status) => status.member === member.name),
@@ -29778,7 +29889,7 @@ const checkRelease = (desired, { cluster, upgrade }, changes, later) => {
 		facts: upgrade,
 		allowDowngrade: desired.allowDowngrade,
 		to: desired.release.version,
-		flags: first === undefined || later.length > 0 || desired.layout.adopted ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, first),
+		flags: first === undefined || later.length > 0 ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, first),
 	});
 };
 const staleVersionAdvice = (to, running) => running.length > 0 && running.every((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngrade */ .qk)([version], to))
@@ -30271,10 +30382,10 @@ const correct = {
 	writes: true,
 	plan: ({ changes }) => changes
 		.filter((change) => change.fileFixReasons.length > 0)
-		.map(({ member, fileFixReasons, rewritesUnit, restartCauses }) => ({
+		.map(({ member, fileFixReasons, unitFiles, restartCauses }) => ({
 		member: member.name,
 		reason: fileFixReasons.join('; '),
-		...(rewritesUnit && !restartCauses.has('unit') && { unit: true }),
+		...(unitFiles.length > 0 && !restartCauses.has('unit') && { unit: true }),
 	})),
 };
 const tools = {
@@ -30980,7 +31091,7 @@ const tlsFiles = {
 		if (desired.tlsStep !== 'listen' || !(0,added_tls/* needsTlsFiles */.g0)(host))
 			return [];
 		const { dns, ips } = (0,added_tls/* firstCertificateRequest */.R_)(desired, member, host).sans;
-		const directory = (0,paths/* adoptedTlsDir */.wp)(host.adopted.layout.serviceName);
+		const directory = (0,paths/* parentOf */.gN)((0,added_tls/* addedTlsFiles */.dw)(host).ca);
 		return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` };
 	}),
 };
@@ -31578,21 +31689,21 @@ const snapshotStorageFindings = (desired, observed, { member, host }) => {
 __webpack_require__.d(__webpack_exports__, {
 E8: function() { return /* binding */ tlsRequestFor; },
 R_: function() { return /* binding */ firstCertificateRequest; },
-VP: function() { return /* binding */ nextStartFlags; },
 dw: function() { return /* binding */ addedTlsFiles; },
 g0: function() { return /* binding */ needsTlsFiles; },
 lK: function() { return /* binding */ withAddedTlsFiles; },
 u3: function() { return /* binding */ withoutDropInTls; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
 var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
 var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
 var _pki_issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
-var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
 var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+var _installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
 
 
 
@@ -31602,14 +31713,14 @@ var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
 
 
 
-const nextStartFlags = (host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host).knownFlags;
+
 const addedTlsFiles = ({ adopted }) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedTlsDir */ .wp)(adopted.layout.serviceName) });
-const usesAddedTlsFiles = (host) => nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
-const needsTlsFiles = (host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) && !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host)).length > 0;
+const usesAddedTlsFiles = (host) => (0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartFlags */ .VP)(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
+const needsTlsFiles = (host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) && !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)((0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartFlags */ .VP)(host)).length > 0;
 const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
 	if (step === undefined)
 		return undefined;
-	const settings = nextStartFlags(host);
+	const settings = (0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartFlags */ .VP)(host);
 	if (!(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .servesPlainClients */ .p_)(settings) && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .servesPlainPeers */ .ys)(settings))
 		return undefined;
 	const { ca, serverCertificate, serverKey } = addedTlsFiles(host);
@@ -31617,16 +31728,16 @@ const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
 		{ name: `${prefix}cert-file`, value: serverCertificate },
 		{ name: `${prefix}key-file`, value: serverKey },
 		{ name: `${prefix}trusted-ca-file`, value: ca },
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(prefix === 'peer-', { name: 'peer-client-cert-auth', value: 'true' }),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(prefix === 'peer-', { name: 'peer-client-cert-auth', value: 'true' }),
 	]);
 	// A trusted CA is enough to make etcd require a client certificate. `client-cert-auth` also makes the
 	// certificate's common name the etcd user. While plain HTTP is served, the JSON gateway would then let
 	// anybody act under the member's name. With passwords, it would reject every client whose certificate has a
 	// common name (server/embed/serve.go, ServeHTTP).
-	const usesCertificateAuth = step === 'close' && etcdUser === undefined && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(settings, 'cert-file') === serverCertificate;
+	const usesCertificateAuth = step === 'close' && etcdUser === undefined && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(settings, 'cert-file') === serverCertificate;
 	return {
 		step,
-		flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
+		flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
 	};
 };
 const withoutDropInTls = (existing, flags) => {
@@ -31642,14 +31753,14 @@ const withoutDropInTls = (existing, flags) => {
 	const names = ports.flatMap((prefix) => prefix === ''
 		? ['listen-client-urls', 'advertise-client-urls']
 		: ['listen-peer-urls', 'initial-advertise-peer-urls']);
-	const withPlainHttp = (urls) => [...new Set(urls.split(',').map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .withScheme */ .GV)(url, 'http')))].join();
+	const withPlainHttp = (urls) => [...new Set(urls.split(',').map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .withScheme */ .GV)(url, 'http')))].join();
 	return flags.map(({ name, value }) => ({
 		name,
 		value: names.includes(name) ? withPlainHttp(value) : value,
 	}));
 };
 const firstCertificateRequest = ({ certificates }, member, host) => {
-	const urls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)(nextStartFlags(host), 'advertise-client-urls', 'initial-advertise-peer-urls', 'listen-client-urls', 'listen-peer-urls');
+	const urls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)((0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartFlags */ .VP)(host), 'advertise-client-urls', 'initial-advertise-peer-urls', 'listen-client-urls', 'listen-peer-urls');
 	const urlAddresses = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls.join()).flatMap(({ address }) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address) ? [] : address);
 	const sans = [...urlAddresses, ...certificates.sans];
 	return (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .memberCertificateRequest */ .vK)({
@@ -31666,7 +31777,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 	const ca = file(paths.ca, caPem);
 	const certificate = { ...file(paths.serverCertificate, issuerPem), names: '', subject };
 	const key = { ...file(paths.serverKey, ''), mode: '600', owner: layout.serviceUser };
-	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host));
+	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .portsWithoutCertificate */ .Ku)((0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartFlags */ .VP)(host));
 	const forPeers = ports.includes('peer-');
 	const added = {
 		...(ports.includes('') && { ca, serverCertificate: certificate, serverKey: key }),
@@ -31789,16 +31900,13 @@ var _installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
 
 
 const currentMemberOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .memoizeByObject */ .jH)((host) => {
-	const { adopted, container, process, service, stoppedUnitDataDirs = [] } = host;
-	if (!(adopted ?? container ?? process ?? service.unit) && service.loadState !== 'loaded')
+	const { container, process, service, stoppedUnitDataDirs = [] } = host;
+	const { foundLayout, unitText } = (0,_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host);
+	if (!(foundLayout ?? container ?? process ?? service.unit) && service.loadState !== 'loaded')
 		return undefined;
 	return {
-		managedBy: container
-			? 'container'
-			: (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)((0,_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host).unitText)
-				? 'etcd-deploy'
-				: 'other-tool',
-		holdsData: process !== undefined || (adopted ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
+		managedBy: container ? 'container' : (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitText) ? 'etcd-deploy' : 'other-tool',
+		holdsData: process !== undefined || (foundLayout ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
 		...(pathsAndPortsOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW),
 	};
 });
@@ -31808,10 +31916,11 @@ const ourMemberHoldsData = (host) => {
 	return current?.managedBy === 'etcd-deploy' && current.holdsData;
 };
 const pathsAndPortsOf = (host) => {
-	const { adopted, process, service, environment } = host;
-	if (adopted) {
+	const { process, service, environment } = host;
+	const { foundLayout } = (0,_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host);
+	if (foundLayout) {
 		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host);
-		const { dataDir, walDir } = adopted.layout;
+		const { dataDir, walDir } = foundLayout;
 		return { ...(settings ? (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsFromSettings */ .mf)(settings) : _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW), dataDir, walDir };
 	}
 	if (process)
@@ -31899,13 +32008,16 @@ const isMemberDown = (observed, { name }) => hostOf(observed, { name }).service.
 __webpack_require__.d(__webpack_exports__, {
 Ob: function() { return /* binding */ layoutOn; },
 U$: function() { return /* binding */ peerCaOn; },
+VP: function() { return /* binding */ nextStartFlags; },
 ae: function() { return /* binding */ installationOn; }
 });
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
-var _adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
+var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+
 
 
 
@@ -31913,20 +32025,29 @@ var _adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 
 const ourInstallation = (host) => ({
 	unitText: host.service.unit?.text ?? '',
+	isUntouched: false,
 	clientPair: 'server',
 	usesPeerPair: true,
 	peerCa: { path: host.files.ca?.path ?? '', pem: host.files.ca?.text ?? '' },
 	plainPorts: [],
 	acceptsCertificateLogin: true,
 	get nextStart() {
-		return (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host);
+		const { environment } = host;
+		// A drop-in may start another command than the unit.
+		const command = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .dropInCommand */ .aG)(environment);
+		return command
+			? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .resolveSettings */ .Mo)({ argv: command.argv, variables: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .nextStartVariables */ .fZ)(environment) })
+			: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .unitSettings */ .Ys)(host);
 	},
 });
 const adoptedInstallation = (host) => {
 	const { layout, units, program, config, override, peerCaPem } = host.adopted;
 	return {
+		foundLayout: layout,
+		foundUnitPath: units[0]?.path,
 		unitText: units[0]?.unitText ?? host.service.unit?.text ?? '',
 		dropInText: override.unitText,
+		isUntouched: !override.unitText,
 		configPath: (override.config ?? config)?.path,
 		foreignBinary: { ...program, isStarted: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') === program.path },
 		clientPair: layout.adopted?.clientPair ?? 'server',
@@ -31934,23 +32055,24 @@ const adoptedInstallation = (host) => {
 		...(peerCaPem !== '' && { peerCa: { path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .peerCaPath */ .yJ)(layout), pem: peerCaPem } }),
 		// These parse the unit and the config file, which most readers do not need.
 		get plainPorts() {
-			const { knownFlags } = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .nextStartOfAdopted */ .qe)(host);
-			return ['client', 'peer'].filter((port) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .listensOnlyPlain */ .tD)(knownFlags, port));
+			const { knownFlags } = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host);
+			return ['client', 'peer'].filter((port) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .listensOnlyPlain */ .tD)(knownFlags, port));
 		},
 		get acceptsCertificateLogin() {
-			const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
+			const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host);
 			if (settings === undefined || settings.configFile?.isRead === false)
 				return true;
 			return (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnValue */ .lS)(settings.value('client-cert-auth') || 'false');
 		},
 		get nextStart() {
-			return (0,_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .nextStartOfAdopted */ .qe)(host);
+			return (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host);
 		},
 	};
 };
-const installationOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .isAdopted */ .YP)(host) ? adoptedInstallation(host) : ourInstallation(host));
-const layoutOn = (host, observedAt) => host?.adopted?.layout ?? observedAt;
+const installationOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .memoizeByObject */ .jH)((host) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? adoptedInstallation(host) : ourInstallation(host));
+const layoutOn = (host, observedAt) => (host && installationOn(host).foundLayout) ?? observedAt;
 const peerCaOn = (host) => installationOn(host).peerCa?.pem ?? '';
+const nextStartFlags = (host) => installationOn(host).nextStart?.knownFlags ?? [];
 
 
 /***/ }),
@@ -31965,10 +32087,12 @@ j6: function() { return /* binding */ membershipDifferences; },
 uW: function() { return /* binding */ matchesNameOrAddress; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16918);
-var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(96556);
-var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74133);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(96556);
+var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+
 
 
 
@@ -31976,7 +32100,7 @@ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
 
 const membershipDifferences = (desired, cluster) => {
 	const { members } = desired;
-	const extra = cluster.members.filter((listed) => !members.some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .hasPeerUrl */ .Wc)(listed, peerUrl)));
+	const extra = cluster.members.filter((listed) => !members.some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerUrl */ .Wc)(listed, peerUrl)));
 	return [
 		...members.flatMap((member) => {
 			const listed = findListedMember(cluster, member.peerUrl);
@@ -31989,7 +32113,7 @@ const membershipDifferences = (desired, cluster) => {
 			const moved = extra.find(({ name }) => name === member.name);
 			const detail = moved
 				? `is in the member list with the peer URL ${moved.peerUrls.join(', ')}, expected ${member.peerUrl}`
-				: `is not a member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterNamed */ .Q)(cluster.clusterId)}`;
+				: `is not a member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterNamed */ .Q)(cluster.clusterId)}`;
 			const kind = moved ? 'peer-url-differs' : 'not-a-member';
 			return [{ kind, about: { kind: 'requested-member', member }, detail }];
 		}),
@@ -32002,24 +32126,24 @@ const membershipDifferences = (desired, cluster) => {
 		})),
 	];
 };
-const findListedMember = ({ members }, peerUrl) => members.find((listed) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .hasPeerUrl */ .Wc)(listed, peerUrl));
+const findListedMember = ({ members }, peerUrl) => members.find((listed) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerUrl */ .Wc)(listed, peerUrl));
 const entryDifferences = (desired, { id, name, isLearner, peerUrls }, member) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(name !== '' && name !== member.name, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(name !== '' && name !== member.name, {
 		kind: 'name-differs',
 		detail: `is named ${name} in the member list`,
 	}),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(peerUrls.length > 1 && !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .layoutOf */ .aH)(desired, member).adopted, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(peerUrls.length > 1 && (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__/* .policyOf */ .US)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .layoutOf */ .aH)(desired, member)).setsAddresses, {
 		kind: 'several-peer-urls',
 		detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
 		next: `this action's layout has one: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member update ${id} --peer-urls=${member.peerUrl}`}`,
 	}),
 ];
-const matchesNameOrAddress = ({ name, peerUrl }, row) => row.name === name || row.peerUrls.map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .urlHostname */ .ry).includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .urlHostname */ .ry)(peerUrl));
+const matchesNameOrAddress = ({ name, peerUrl }, row) => row.name === name || row.peerUrls.map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .urlHostname */ .ry).includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .urlHostname */ .ry)(peerUrl));
 const oldPortAdvice = (desired, { peerUrls: [url = ''] }) => {
 	const withoutPort = (text) => text.slice(0, text.lastIndexOf(':') + 1);
-	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url)))
+	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url)))
 		return undefined;
 	const port = url.slice(withoutPort(url).length);
 	return {
@@ -32043,15 +32167,13 @@ es: function() { return /* binding */ flagsToInherit; },
 fA: function() { return /* binding */ mostCommon; },
 pX: function() { return /* binding */ presentMemberOn; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
 var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
 var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
 var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-var _adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
-var _installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
-
+var _installation_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34321);
 
 
 
@@ -32061,7 +32183,7 @@ var _installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
 
 const NOT_INHERITED_FLAGS = /^(?:config-file|discovery.*|client-cert-auth|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/;
 const flagsToInherit = (host) => {
-	const { all } = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host);
+	const all = (0,_installation_js__WEBPACK_IMPORTED_MODULE_5__/* .installationOn */ .ae)(host).nextStart?.all ?? [];
 	const flags = all.map(({ name, value = '' }) => ({ name, value }));
 	return all.filter(({ name, value = '' }) => !NOT_INHERITED_FLAGS.test(name) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name, value }, flags)?.verdict !== 'refused');
 };
@@ -32074,11 +32196,12 @@ const memberFromOurUnit = (host, text) => {
 	return unit && { ...unit, host };
 };
 const presentMemberOn = ({ migrateLayout }, host) => {
-	const ours = memberFromOurUnit(host, (0,_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .installationOn */ .ae)(host).unitText);
-	if (ours || !migrateLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host))
+	const installation = (0,_installation_js__WEBPACK_IMPORTED_MODULE_5__/* .installationOn */ .ae)(host);
+	const { foundLayout: layout, unitText } = installation;
+	const ours = memberFromOurUnit(host, unitText);
+	if (ours || !migrateLayout || !layout)
 		return ours;
-	const { layout } = host.adopted;
-	const settings = { ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .nextStartOfAdopted */ .qe)(host), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
+	const settings = { ...installation.nextStart, program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
 	const withDropIns = host.service.unit?.text ?? '';
 	const names = flagsToInherit(host)
 		.filter((flag) => !mayHoldSecret(flag))
@@ -32109,7 +32232,7 @@ const mostCommon = (values, fallback) => {
 	const votes = (value) => texts.filter((text) => text === JSON.stringify(value)).length;
 	return known.reduce((best, value) => (votes(value) > votes(best) ? value : best), fallback);
 };
-const unsetInputResolver = (desired) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, input) ? value : mostCommon(found, fallback);
+const unsetInputResolver = (desired) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isInputSet */ .Zu)(desired, input) ? value : mostCommon(found, fallback);
 
 
 /***/ }),
@@ -32389,17 +32512,18 @@ nh: function() { return /* binding */ authConfigOfRunningMember; },
 u0: function() { return /* binding */ lockOutFindings; }
 });
 var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
-var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
-var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
-var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74133);
+var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34293);
+var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15927);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
+var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87357);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
+var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
 
 
 
@@ -32412,40 +32536,41 @@ var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34
 
 
 
-const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
-const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
+
+const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_3__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
+const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_3__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
 const authConfigOfRunningMember = (member, name, flags) => {
 	const acceptsCnLogin = flags === undefined || hasCertificateLogin(flags);
 	const gatewayUser = acceptsCnLogin && servesGateway(flags ?? []) ? name : '';
 	return { member, acceptsCnLogin, etcdctlUser: '', gatewayUser, plainAddresses: [], isNew: false };
 };
 const effectiveFlags = (host) => host.environment?.process
-	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .serviceSettings */ .xw)(host)?.knownFlags ?? [])
-	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.knownFlags ?? []);
+	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceSettings */ .xw)(host)?.knownFlags ?? [])
+	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.knownFlags ?? []);
 const authConfigsOf = (desired, observed) => desired.members.map((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
-	const { adopted, files } = host;
-	const isForeign = adopted !== undefined || host.container !== undefined;
-	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(desired, member), member);
-	const checksCommonNames = !adopted || hasCertificateLogin(flags);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
+	const [{ files }, { setsAllFlags }] = [host, (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__/* .policyOn */ .Gn)(host)];
+	const isForeign = !setsAllFlags || host.container !== undefined;
+	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .desiredFor */ .ER)(desired, member), member);
+	const checksCommonNames = setsAllFlags || hasCertificateLogin(flags);
 	const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames;
-	const clientCertificate = files[`${(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).clientPair}Certificate`];
+	const clientCertificate = files[`${(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .installationOn */ .ae)(host).clientPair}Certificate`];
 	// Only a certificate that this run has yet to issue has the field `names`. It also has `subject` if it is
 	// an adopted member's first, which gets the requested subject. A renewed one keeps its old subject.
 	const isNew = !isForeign && (clientCertificate === undefined || 'names' in clientCertificate || !host.hasMemberData);
 	const usesUnknownCertificate = observed.users?.withOtherPair.includes(member.name);
 	const isUserKnown = acceptsCnLogin && (isNew || !usesUnknownCertificate);
 	const cnOf = (certificate) => isNew || (certificate && 'subject' in certificate)
-		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject)
-		: (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameOf */ .K)(certificate?.text ?? '');
+		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(desired.certificates.subject)
+		: (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_2__/* .commonNameOf */ .K)(certificate?.text ?? '');
 	return {
 		member: member.name,
 		acceptsCnLogin,
 		etcdctlUser: isUserKnown ? cnOf(clientCertificate) : '',
 		gatewayUser: checksCommonNames && servesGateway(flags) ? cnOf(files.serverCertificate) : '',
-		plainAddresses: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isPlain, address)),
+		plainAddresses: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isPlain, address)),
 		isNew,
-		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
+		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
 	};
 });
 const deployUserNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
@@ -32475,37 +32600,37 @@ const lockOutFindings = (desired, auth) => {
 	const withoutCertificateLogin = membersWith(({ acceptsCnLogin }) => !acceptsCnLogin);
 	const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
 			kind: 'no-login-of-action',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutEtcdctlUser),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...withoutEtcdctlUser),
 			problem: 'would not identify this action by a certificate, so authentication would lock it out',
 			next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(willAuthBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(willAuthBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
 			kind: 'certificates-name-nobody',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutCertificateLogin),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...withoutCertificateLogin),
 			problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
 			next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
 			advisedFlags: ['client-cert-auth'],
 		}),
-		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(deployUsers.includes(name) && !isRoot, {
+		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(deployUsers.includes(name) && !isRoot, {
 			kind: 'user-is-the-action',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('users'),
 			problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
 			next: 'give it root: true, or give the client another name',
 		})),
-		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
+		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
 			kind: 'user-takes-no-password',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('users'),
 			problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
 			next: 'declare a user of another name with root: true and login: password',
 		})),
 		...(currentAuth.isOn && etcdUser === undefined ? newNameFindings(authConfigs, currentAuth) : []),
 	];
 };
-const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl)), {
+const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl)), {
 	kind: 'new-name-without-root',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member),
 	...(etcdctlUser === ''
 		? {
 			problem: 'would get a certificate without a common name (CN), so this action would be locked out',
@@ -38290,7 +38415,7 @@ const runningWarnings = (desired, host, discovery) => {
 	return { warnings, advice };
 };
 const MAY_BE_DRAINED = 'it may still be drained, because after-member has not succeeded since an earlier run began its turn; repeat that run with the hook, or with the command true as after-member if the member is back in service';
-const openListenerWarning = (urls, isAdopted) => `it requires client certificates, but also listens without TLS at ${urls.join(', ')}, where anyone who can connect needs no certificate; ${isAdopted ? 'once every client uses TLS, deploy with tls: only (docs/enable-tls.md)' : 'remove that listener from its settings, then restart it'}`;
+const openListenerWarning = (urls, canSetTls) => `it requires client certificates, but also listens without TLS at ${urls.join(', ')}, where anyone who can connect needs no certificate; ${canSetTls ? 'once every client uses TLS, deploy with tls: only (docs/enable-tls.md)' : 'remove that listener from its settings, then restart it'}`;
 const forcedStartWarning = (source) => `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`;
 const allMissing = (missing) => ({
 	certificates: missing,
@@ -38385,7 +38510,7 @@ u: function() { return /* binding */ loadDeploy; }
 });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 24747));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(130), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 24747));
 
 
 /***/ }),
@@ -38398,7 +38523,7 @@ P: function() { return /* binding */ loadExecutors; }
 });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(813), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 51788));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(130), __webpack_require__.e(813), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 70859));
 
 
 /***/ }),
@@ -38752,8 +38877,8 @@ const sitesForStep = (sites, { target, stages, observed }) => sites.map((site) =
 	if (wasMoveInterrupted || (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersInNewLayout */ .XL)(stages).includes(name))
 		return makeSite(site, target);
 	// A host that joins in another tool's layout has no client tools yet, so that layout predicts them.
-	const joinsAdopted = Object.hasOwn(target.adoptedLayouts ?? {}, name) && (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientToolsOf */ .KS)(site) === undefined;
-	const predicted = joinsAdopted ? (0,_plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__/* .discoveryFromLayout */ .xP)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .layoutOf */ .aH)(target, { name })) : undefined;
+	const layout = (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientToolsOf */ .KS)(site) ? undefined : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .individualLayoutOf */ .xI)(target, { name });
+	const predicted = layout && (0,_plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__/* .discoveryFromLayout */ .xP)(layout);
 	return makeSite(site, target, predicted ?? site.discovery);
 });
 const locksToTake = ({ desired: { layout, migrateLayout }, sites }) => sites.flatMap((session) => {
@@ -38951,7 +39076,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(130), __webpack_require__.e(813), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -45270,4 +45395,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

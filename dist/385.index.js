@@ -1153,7 +1153,7 @@ var parse_release = __webpack_require__(88982);
 var src_message = __webpack_require__(9568);
 var new_ca = __webpack_require__(9731);
 var blocked = __webpack_require__(81199);
-var make_plan = __webpack_require__(71900);
+var make_plan = __webpack_require__(90653);
 var advice = __webpack_require__(92982);
 var plan_kind = __webpack_require__(93095);
 var adopted = __webpack_require__(56266);
@@ -2554,4 +2554,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -16,7 +16,7 @@ var external_node_fs_ = __webpack_require__(73024);
 var failure = __webpack_require__(1633);
 var source = __webpack_require__(74540);
 var error_layout = __webpack_require__(96216);
-var make_plan = __webpack_require__(71900);
+var make_plan = __webpack_require__(90653);
 var plan_plan = __webpack_require__(48720);
 var record = __webpack_require__(75406);
 var approval = __webpack_require__(13192);
@@ -221,7 +221,7 @@ var why_it_failed = __webpack_require__(67443);
 var observation = __webpack_require__(14975);
 var run_run = __webpack_require__(19240);
 var context = __webpack_require__(98655);
-var observed_host = __webpack_require__(49427);
+var layout_policy = __webpack_require__(74133);
 var failure = __webpack_require__(1633);
 var table = __webpack_require__(85541);
 var blocked = __webpack_require__(81199);
@@ -300,8 +300,7 @@ const requireCaInputs = ({ desired, inputs, progress }, { hosts }, stages = []) 
 	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, failure/* NOTHING_CHANGED */.Dh.state));
 };
 const needsSigner = ({ desired }, hosts, stages) => {
-	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(desired, host));
-	return (!hasAdoptedMember ||
+	return (hosts.every((host) => (0,layout_policy/* policyAfter */.ro)(desired, host).setsCertificate) ||
 		(0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 ||
 		(0,credentials/* testsCertificateLogins */.n)({ desired }, stages));
 };
@@ -322,7 +321,7 @@ const createLoopGuard = () => {
 };
 
 var request = __webpack_require__(92767);
-var make_plan = __webpack_require__(71900);
+var make_plan = __webpack_require__(90653);
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
 
@@ -726,4 +725,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

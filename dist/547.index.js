@@ -384,71 +384,6 @@ const readClusterId = async (site, { clientUrl }) => {
 
 /***/ }),
 
-/***/ 45464:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-__webpack_require__.d(__webpack_exports__, {
-LA: function() { return /* binding */ withChecksumChanges; },
-NF: function() { return /* binding */ withAdoptedFacts; },
-s8: function() { return /* binding */ isLayoutKnown; },
-uh: function() { return /* binding */ withDiscoveredFacts; }
-});
-var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
-
-
-
-const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-const withChecksumChanges = (host, checksumChanges) => {
-	const { configChangedSince, ...adopted } = host.adopted;
-	const caPaths = [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(adopted.layout).ca, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .peerCaPath */ .yJ)(adopted.layout)];
-	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
-	return {
-		...host,
-		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .d)(checksumChanges, caPaths) ?? host.caChangedSince,
-	};
-};
-const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
-	const { layout } = facts.adopted;
-	const quotaBytes = layout.adopted?.quotaBytes;
-	const releaseInBinDir = host.binaries.etcd?.version;
-	return {
-		...host,
-		...facts,
-		...(releaseInBinDir && { releaseInBinDir }),
-		...(quotaBytes && { quotaBytes }),
-		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
-		process: host.process && { ...host.process, caChangedSince },
-		environment: { ...host.environment, given: serviceVariables },
-		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
-	};
-};
-const withDiscoveredFacts = async (site, facts) => {
-	const { discovery } = site;
-	const host = discovery?.owner && discovery.serviceName === undefined
-		? { ...facts, container: discovery.owner, ...(discovery.isPod && { isPod: true }) }
-		: facts;
-	if (typeof discovery?.toolsOrReason !== 'object')
-		return host;
-	const { programs, tls } = discovery.toolsOrReason;
-	const { ca, certificate } = discovery.pems;
-	const unversioned = { sha256: '-', version: '' };
-	const file = (text) => tls && { path: '', mode: '', owner: '', text };
-	return {
-		...host,
-		hasMemberData: true,
-		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
-		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
-		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-		files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
-	};
-};
-
-
-/***/ }),
-
 /***/ 82387:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1313,7 +1248,7 @@ const withTerminalHooks = async (job, work) => {
 	const terminal = {
 		checkNewHosts,
 		afterBootstrap: async ({ ci }) => {
-			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(791), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
+			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(130), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
 			await recordBootstrap(job.source, ci);
 		},
 	};
@@ -2367,4 +2302,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

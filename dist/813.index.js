@@ -419,7 +419,7 @@ var external_node_crypto_ = __webpack_require__(77598);
 var request = __webpack_require__(92767);
 var release_warning = __webpack_require__(48969);
 var blocked = __webpack_require__(81199);
-var make_plan = __webpack_require__(71900);
+var make_plan = __webpack_require__(90653);
 var plan_plan = __webpack_require__(48720);
 var record = __webpack_require__(75406);
 var upgrade = __webpack_require__(77449);
@@ -430,7 +430,7 @@ var refused_digest = __webpack_require__(57732);
 var host_notices = __webpack_require__(50479);
 var addresses = __webpack_require__(52718);
 var cluster_desired = __webpack_require__(90672);
-var observed_host = __webpack_require__(49427);
+var layout_policy = __webpack_require__(74133);
 var settings = __webpack_require__(42445);
 var settings_block = __webpack_require__(93708);
 var trust = __webpack_require__(69818);
@@ -470,13 +470,11 @@ const VALUE_OF = {
 	'certificate-sans': ({ certificates }) => certificates.sans.toSorted(),
 	'certificate-key': ({ certificates }) => certificates.key,
 };
-const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
 const retainedInputsThatDiffer = (desired, observed) => {
 	const withAllUnset = { ...desired, unsetInputs: cluster_desired/* RETAINED_INPUTS */.$A, migrateLayout: true };
 	const retained = (0,retained_inputs/* fillUnsetInputs */.uC)(withAllUnset, observed);
-	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(desired, host));
 	return cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input) &&
-		(!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
+		observed.hosts.every((host) => (0,layout_policy/* policyAfter */.ro)(desired, host).appliedInputs.includes(input)) &&
 		JSON.stringify(VALUE_OF[input](desired)) !== JSON.stringify(VALUE_OF[input](retained)));
 };
 const argsDiffer = (desired, observed) => desired.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(desired, observed, member).length > 0) ||
@@ -507,7 +505,7 @@ const inputsThatDiffer = (desired, observed) => {
 		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(desired, cluster).length > 0), 'hosts'),
 		...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
 		...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
-		...(0,findings/* when */.z)(desired.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+		...(0,findings/* when */.z)(hosts.some(({ destination }) => destination), 'layout'),
 		...(0,findings/* when */.z)(argsDiffer(desired, observed), 'etcd-args'),
 		...(0,findings/* when */.z)(systemdSettingsDiffer(desired, observed), 'systemd-settings'),
 		...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
@@ -690,7 +688,7 @@ __webpack_require__.d(__webpack_exports__, {
 
 var package_0 = __webpack_require__(8330);
 var request = __webpack_require__(92767);
-var make_plan = __webpack_require__(71900);
+var make_plan = __webpack_require__(90653);
 var approval = __webpack_require__(13192);
 var deletions = __webpack_require__(5516);
 var canonical_json = __webpack_require__(77552);
@@ -1127,21 +1125,23 @@ Bq: function() { return /* binding */ withCluster; }
 });
 /* unused harmony export clusterLines */
 var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
-var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(96556);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
 var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
-var _cluster_request_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(92767);
+var _cluster_request_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(92767);
 var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
 var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77106);
 var _observe_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88512);
 var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
-var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
-var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51055);
-var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67443);
-var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38470);
-var _locate_sites_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(33680);
-var _run_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19240);
-var _sessions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(62853);
+var _plan_state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56622);
+var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(51055);
+var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(67443);
+var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38470);
+var _locate_sites_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(33680);
+var _run_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(19240);
+var _sessions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(62853);
+
 
 
 
@@ -1162,44 +1162,44 @@ const withCluster = (initialRun, work) => {
 	const { operation, mode } = initialRun.desired;
 	// Only the service and its files show whether a member would start again.
 	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isRestartOperation */ .fp)(operation)) {
-		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_14__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
 	}
-	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
-		const assumed = (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_14__/* .withLayouts */ .E)(initialRun.desired);
-		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .createMemberFinder */ .T)((0,_run_js__WEBPACK_IMPORTED_MODULE_12__/* .withDesired */ .Be)(initialRun, assumed), sessions);
+	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_14__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
+		const assumed = (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_15__/* .withLayouts */ .E)(initialRun.desired);
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_11__/* .createMemberFinder */ .T)((0,_run_js__WEBPACK_IMPORTED_MODULE_13__/* .withDesired */ .Be)(initialRun, assumed), sessions);
 		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
-			const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_12__/* .withDesired */ .Be)(initialRun, desired);
-			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_5__/* .withObservedUsers */ .R5)(desired, found, run.inputs.secrets.userPasswords, (site) => (0,_certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .userCallOptions */ .Ge)(run, site));
+			const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_13__/* .withDesired */ .Be)(initialRun, desired);
+			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_5__/* .withObservedUsers */ .R5)(desired, found, run.inputs.secrets.userPasswords, (site) => (0,_certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .userCallOptions */ .Ge)(run, site));
 			logHosts(initialRun, observed);
 			logCluster(initialRun, observed);
 			return {
 				run,
 				sites,
-				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .overSessions */ .ok)(sites, cleanupSessions),
+				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_12__/* .overSessions */ .ok)(sites, cleanupSessions),
 				observed,
 			};
 		});
-		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locatedByInputs */ .r1)(assumed, sessions).sites };
+		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_12__/* .locatedByInputs */ .r1)(assumed, sessions).sites };
 		return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work);
 	});
 };
 const TITLE = 'Inspect the hosts';
-const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_11__/* .locksToTake */ .Rw)({ desired: (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_14__/* .withLayouts */ .E)(run.desired), sites });
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_12__/* .locksToTake */ .Rw)({ desired: (0,_cluster_request_js__WEBPACK_IMPORTED_MODULE_15__/* .withLayouts */ .E)(run.desired), sites });
 const lockNames = (lockable) => requiredLocks(lockable)
 	.map(({ serviceName }) => serviceName)
 	.join();
 const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) => {
 	const state = { wasLocked: false };
-	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_13__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_14__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
 		state.wasLocked = true;
 		const first = await observeCluster();
 		if (lockNames(first) !== lockNames(guess))
 			return first;
 		// `work` gets this observation on its first call, and a new one on each later call.
 		const reusable = [first];
-		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_9__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
+		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_10__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
 		return undefined;
 	}).catch(async (error) => {
 		// If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
@@ -1235,7 +1235,7 @@ const logHosts = ({ ci }, { hosts }) => {
 		const { member, container, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
 		const isRunning = container === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
 		const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
-		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_7__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
+		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_8__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
 		const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
 		if (isRunning && !isSkewed)
 			ci.debug(line);
@@ -1260,7 +1260,7 @@ const clusterLines = ({ cluster, silentMembers = [], }) => {
 	const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
 	return [
 		...silentMembers.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
-		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
+		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
 	];
 };
 const describeMissingData = (host) => host.isMovingData
@@ -1269,14 +1269,15 @@ const describeMissingData = (host) => host.isMovingData
 		? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
 		: 'no data';
 const summarizeHost = (host) => {
-	const { machine, service, binaries, hasMemberData, adopted, container } = host;
+	const { machine, service, binaries, hasMemberData, container } = host;
+	const { foundUnitPath } = (0,_plan_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host);
 	if (container !== undefined)
 		return `${machine}, ${container}, ${host.process ? 'running' : 'stopped'}`;
 	return [
 		machine,
 		binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
 		service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
-		...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
+		...(foundUnitPath ? [`started by ${foundUnitPath}`] : []),
 		hasMemberData ? 'member data' : describeMissingData(host),
 	].join(', ');
 };
@@ -1286,4 +1287,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');

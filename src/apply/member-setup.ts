@@ -8,7 +8,7 @@ import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
 import type { CopiedInstallation, MemberSetup, NewFile } from '../plan/member-setup.js'
 import { type ApplyContext, type HostContext, itemsWithHosts } from './context.js'
 import { checkDisk } from './disk.js'
-import { installRelease } from './release.js'
+import { installRelease } from './installer.js'
 
 /**
  * Prepares a joining host in another tool's layout. Creates the directories and, depending on `setup`, checks

@@ -1,9 +1,8 @@
-import { overridePaths, tlsFilePaths } from '../cluster/paths.js'
 import { errorSentence } from '../failure.js'
 import { recordLoadedFiles } from '../host/loaded-files.js'
-import type { Site } from '../host/site.js'
 import { membersIn, type Stage } from '../plan/stage.js'
 import type { ApplyContext, StageContext } from './context.js'
+import { installerFor } from './installer.js'
 
 /**
  * Records which files the verified and the new members have loaded, so that later plans can compare contents.
@@ -20,16 +19,9 @@ export const recordWhatMembersLoaded = async (
     context.hosts
       .filter(({ site }) => running.includes(site.member))
       .map(({ site }) =>
-        recordLoadedFiles(site, filesReadAtStart(site, context)).catch((error: unknown) =>
-          context.debug(errorSentence(error)),
+        recordLoadedFiles(site, installerFor(site).filesReadAtStart(site, context.observed)).catch(
+          (error: unknown) => context.debug(errorSentence(error)),
         ),
       ),
   )
-}
-
-export const filesReadAtStart = ({ member, layout }: Site, { observed }: StageContext): readonly string[] => {
-  if (layout.adopted === undefined) return [tlsFilePaths(layout).ca]
-  const { ca, peerCa } = layout.adopted.files
-  const config = observed.hosts.find((host) => host.member === member)?.adopted?.config?.path ?? ''
-  return [...new Set([ca.path, peerCa.path, config, overridePaths(layout).config])].filter(Boolean)
 }

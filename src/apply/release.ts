@@ -2,14 +2,7 @@ import type { Layout } from '../cluster/desired.js'
 import { toolPath } from '../cluster/paths.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { parseExecStart } from '../etcd/unit/parse-unit.js'
-import { ensureDirectories } from '../host/files.js'
-import {
-  activateRelease,
-  copyRelease,
-  isReleaseInstalled,
-  releasePath,
-  uploadArchive,
-} from '../host/release.js'
+import { copyRelease, isReleaseInstalled, releasePath, uploadArchive } from '../host/release.js'
 import type { Site } from '../host/site.js'
 import { MARKER_DIR } from '../host/temporary.js'
 import type { PlannedUnit } from '../plan/plan.js'
@@ -28,7 +21,7 @@ export interface StoredRelease {
  * Returns the path of the etcd binary in `release` or, without a release, of the binary that the member's
  * next start runs.
  */
-export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?: StoredRelease): string =>
+export const etcdBinary = (layout: Layout, release?: StoredRelease): string =>
   release ? `${releasePath({ binDir: layout.binDir, ...release })}/etcd` : toolPath(layout, 'etcd')
 
 /** Returns the flags of a planned unit or drop-in, which the release must accept. */
@@ -93,15 +86,4 @@ export const sendRelease = async (
     detail(`${member.name}: etcd ${version} sent, ${formatByteProgress(size, size)}`)
   }
   return { version, sha256 }
-}
-
-/**
- * Sends the release and switches `bin-dir` to it. In another tool's layout, first creates the member's
- * directories. Throws Failure.
- */
-export const installRelease = async (context: ApplyContext, host: HostContext): Promise<void> => {
-  const { layout } = host.site
-  if (layout.adopted) await ensureDirectories(host.site)
-  const release = await sendRelease(context, host)
-  await activateRelease(host.site, { binDir: layout.binDir, ...release })
 }

@@ -4,6 +4,7 @@
  */
 import { highestKnownRevision } from '../cluster/data/restore-record.js'
 import type { SnapshotContents } from '../cluster/keys/keys.js'
+import { policyOn } from '../cluster/layout-policy.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { inMebibytes, isNearQuota, timeForDatabase } from '../cluster/sizes.js'
@@ -101,12 +102,13 @@ const trialStartCommand = (
   version: string,
 ): readonly string[] => {
   const { name, clientUrl } = member
+  const keptPeerUrls = !policyOn(observed).setsAddresses && nextStartValue(observed, 'listen-peer-urls')
   const given = nextStartValue(observed, 'election-timeout') ?? ''
   const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000
   return [
     binaries.etcd,
     `--name=${name}`,
-    `--listen-peer-urls=${(observed.adopted && nextStartValue(observed, 'listen-peer-urls')) || listenPeerUrls(member)}`,
+    `--listen-peer-urls=${keptPeerUrls || listenPeerUrls(member)}`,
     `--advertise-client-urls=${clientUrl}`,
     // A host may reach the others from any of its addresses.
     `--${compareMinors(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,

@@ -397,11 +397,24 @@ export const withMembersReplaced = (desired: Desired, replacements: readonly Mem
   }
 }
 
-/** Returns the layout that a member must have: its own entry in `adoptedLayouts`, or else the common one. */
-export const layoutOf = (
-  { layout, adoptedLayouts = {} }: Pick<Desired, 'layout' | 'adoptedLayouts'>,
+export type MemberLayouts = Pick<Desired, 'layout' | 'adoptedLayouts'>
+
+/** Returns the layout that was found or planned for this very member; undefined if it has the common one. */
+export const individualLayoutOf = (
+  { adoptedLayouts = {} }: MemberLayouts,
   { name }: Pick<Member, 'name'>,
-): Layout => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name]! : layout)
+): Layout | undefined => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name] : undefined)
+
+export const layoutOf = (layouts: MemberLayouts, member: Pick<Member, 'name'>): Layout =>
+  individualLayoutOf(layouts, member) ?? layouts.layout
+
+export const withIndividualLayouts = <T extends MemberLayouts>(
+  desired: T,
+  layouts: readonly (readonly [member: string, Layout])[],
+): T =>
+  layouts.length === 0
+    ? desired
+    : { ...desired, adoptedLayouts: { ...desired.adoptedLayouts, ...Object.fromEntries(layouts) } }
 
 /** Returns `desired` with one member's own layout and client port, if any member is adopted. */
 export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clientUrl'>): Desired =>
@@ -415,6 +428,3 @@ export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clie
 
 export const describeCluster = ({ members, release }: Desired): string =>
   `${count(members.length, 'member')} with etcd ${release.version}`
-
-/** True if some member keeps, or will get, the layout of another tool. */
-export const isAdoptedCluster = ({ adoptedLayouts }: Desired): boolean => adoptedLayouts !== undefined

@@ -5,7 +5,7 @@
  */
 import type { TurnMarker } from './roll/turn.js'
 import type { HostHistory } from './data/history.js'
-import type { AdoptedFile, Desired, Layout } from './desired.js'
+import type { AdoptedFile, Layout } from './desired.js'
 import type { EtcdStart, ForeignEtcdFact, DormantEtcdFact, UnexplainedData } from './facts/etcds.js'
 import type { ExposedFact, FileAtPath, ForeignEntry, DirectoryFact } from './facts/files.js'
 import type { AccountFact, HostCapabilities } from './facts/capabilities.js'
@@ -265,9 +265,3 @@ export interface AdoptedHost
   /** The path of the config file that its process has read; empty if there is none. */
   readonly configInUse: string
 }
-
-/** Checks whether a member runs in another tool's layout or a container, and stays there during this run. */
-export const staysInForeignLayout = (
-  { migrateLayout }: Pick<Desired, 'migrateLayout'>,
-  { adopted, container }: HostObserved,
-): boolean => container !== undefined || (adopted !== undefined && !migrateLayout)

@@ -110,6 +110,16 @@ export const tlsFilePaths = ({
 export const peerCaPath = (layout: Pick<Layout, 'caDir' | 'adopted'>): string =>
   layout.adopted?.files.peerCa.path ?? tlsFilePaths(layout).ca
 
+/** Returns the paths of the CA files for clients and for peers. A path is empty if there is no such file. */
+export const caFilePaths = (layout: Layout): readonly string[] => [
+  tlsFilePaths(layout).ca,
+  peerCaPath(layout),
+]
+
+/** Returns the directory of the files that a run writes for a member, other than a unit or a release. */
+export const ownFilesDir = (layout: Layout): string =>
+  layout.adopted ? overridePaths(layout).dir : layout.caDir
+
 export const serviceGroupOf = ({ serviceUser, adopted }: Layout): string =>
   adopted?.serviceGroup ?? serviceUser
 

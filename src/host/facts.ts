@@ -1,5 +1,6 @@
 /** Gathers the facts of a member's host: its service, process, files, directories and other etcds. */
 import type { ChecksumChanges } from '../cluster/facts/file-changes.js'
+import { policyOf } from '../cluster/layout-policy.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/paths.js'
 import type { CommandResult } from '../ssh/host-session.js'
@@ -60,7 +61,9 @@ export const readFacts = async (
   { ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
 ): Promise<FactsReply> => {
   // Root must not read an adopted cluster's TLS files, which are often in a directory that etcd's user owns.
-  const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout
+  const layout = policyOf(site.layout).setsDirectories
+    ? site.layout
+    : { ...site.layout, caDir: site.layout.binDir }
   const sentMs = now()
   // Never log this output: it contains whole units, in which users may keep secrets.
   const { stdout } = await runScript(site, {

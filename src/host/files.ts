@@ -1,14 +1,15 @@
 /** Creates and removes a member's files, unit, directories, marker files and service user on its host. */
 import { shell } from '../advised-command.js'
+import { policyOf } from '../cluster/layout-policy.js'
 import {
-  parentOf,
-  tlsFilePaths,
-  downgradeMarkerPath,
-  STATE_DIR,
   bootstrapMarkerPath,
+  downgradeMarkerPath,
+  ownFilesDir,
+  parentOf,
+  STATE_DIR,
+  tlsFilePaths,
   UNIT_DIR,
   unitPath,
-  overridePaths,
 } from '../cluster/paths.js'
 import { Failure, RETRY, retryAfter } from '../failure.js'
 import type { Command, HostSession } from '../ssh/host-session.js'
@@ -101,11 +102,9 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
  * able to reach them. An adopted member gets only `bin-dir` and its drop-in directory. Throws Failure.
  */
 export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
-  const { binDir, caDir, dataDir, walDir, serviceUser, serviceName } = site.layout
-  const { adopted, inheritsDirectories, isLogInWalDir } = site.layout
-  // Another tool's directories stay as they are.
-  const rootDirs = [binDir, adopted ? overridePaths({ serviceName }).dir : caDir]
-  const dataDirs = (adopted ? [] : [dataDir, walDir])
+  const { binDir, dataDir, walDir, serviceUser, inheritsDirectories, isLogInWalDir } = site.layout
+  const rootDirs = [binDir, ownFilesDir(site.layout)]
+  const dataDirs = (policyOf(site.layout).setsDirectories ? [dataDir, walDir] : [])
     .filter((path) => path !== '')
     .sort((a, b) => a.length - b.length)
   const { stdout } = await runScript(site, {

@@ -1,5 +1,6 @@
 /** Reads the state and the journal of a member's systemd service, and starts or restarts the service. */
 import type { ServiceFact } from '../cluster/facts/service.js'
+import { policyOf } from '../cluster/layout-policy.js'
 import { STATE_DIR } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { splitOnce } from '../text.js'
@@ -210,7 +211,7 @@ export const startStopped = async (site: Site): Promise<void> => {
   await runScript(site, {
     label: `start ${serviceName} again`,
     script: sh['start-stopped'],
-    args: [serviceName, ...(site.layout.adopted ? ['adopted'] : [])],
+    args: [serviceName, ...(policyOf(site.layout).managesService ? [] : ['adopted'])],
     timeoutMs: 120_000,
     what: `cannot start the service ${serviceName}`,
   })

@@ -4,7 +4,10 @@
  */
 import { changedByChecksum, type ChecksumChanges } from '../cluster/facts/file-changes.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
-import { dataDirOnHost, unitName, peerCaPath, tlsFilePaths } from '../cluster/paths.js'
+import { caFilePaths, dataDirOnHost, unitName } from '../cluster/paths.js'
+import { serviceSettings, type Settings } from '../etcd/settings/settings.js'
+import { clientToolsOf } from '../host/as-member.js'
+import type { FactsReply } from '../host/facts.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 
@@ -16,14 +19,13 @@ export const isLayoutKnown = ({ discovery }: Site): boolean =>
  * Updates whether an adopted member's config file and CA files have changed since its process started. The
  * checksums that an earlier run recorded take precedence over modification times.
  */
-export const withChecksumChanges = (host: AdoptedHost, checksumChanges: ChecksumChanges): AdoptedHost => {
+const withChecksumChanges = (host: AdoptedHost, checksumChanges: ChecksumChanges): AdoptedHost => {
   const { configChangedSince, ...adopted } = host.adopted
-  const caPaths = [tlsFilePaths(adopted.layout).ca, peerCaPath(adopted.layout)]
   const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince
   return {
     ...host,
     adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-    caChangedSince: changedByChecksum(checksumChanges, caPaths) ?? host.caChangedSince,
+    caChangedSince: changedByChecksum(checksumChanges, caFilePaths(adopted.layout)) ?? host.caChangedSince,
   }
 }
 
@@ -76,3 +78,27 @@ export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Prom
     files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
   }
 }
+
+/** Completes the facts of a host with what the search found there. Throws Failure. */
+export const withDiscovery = async (
+  site: Site,
+  { host, checksumChanges }: Pick<FactsReply, 'host' | 'checksumChanges'>,
+  adopted: AdoptedHost | undefined,
+): Promise<HostObserved> =>
+  adopted
+    ? withAdoptedFacts(host, withChecksumChanges(adopted, checksumChanges))
+    : withDiscoveredFacts(site, host)
+
+/** Finds the adopted members whose host queries etcd with neither the server nor the peer certificate. */
+export const membersWithOtherPair = (sites: readonly Site[]): readonly string[] =>
+  sites.flatMap((site) => {
+    const { files, clientPair } = site.layout.adopted ?? {}
+    const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path
+    return pairCertificate !== undefined && pairCertificate !== clientToolsOf(site)?.tls?.certificate
+      ? site.member
+      : []
+  })
+
+/** Returns a member's settings, with its config file from the facts, or else from the search. */
+export const discoveredSettings = ({ discovery }: Site, host: HostObserved): Settings | undefined =>
+  serviceSettings(host.adopted?.config ? host : { ...host, config: discovery?.config })

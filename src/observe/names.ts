@@ -1,5 +1,6 @@
 /** Checks that the hosts can resolve the names that new and moving members will advertise. */
 import { peerAddressOf, locallyReachableAddress, type UnresolvedName } from '../cluster/addresses.js'
+import { policyOn } from '../cluster/layout-policy.js'
 import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { operationNeeds } from '../cluster/operations.js'
@@ -13,8 +14,8 @@ const isNewOrMoving = ({ member, host }: ObservedMember, cluster: ClusterObserve
   if (host.container !== undefined) return false
   if (!host.hasMemberData) return true
   if (cluster?.members.some((row) => hasPeerUrl(row, member.peerUrl)) === false) return true
-  // An adopted member keeps its client URLs, whatever its address in the inputs is.
-  const advertised = host.adopted ? undefined : serviceSettings(host)?.urls('advertise-client-urls')
+  if (!policyOn(host).setsAddresses) return false
+  const advertised = serviceSettings(host)?.urls('advertise-client-urls')
   return advertised?.every((url) => urlHostname(url) !== urlHostname(member.clientUrl)) ?? false
 }
 

@@ -42,7 +42,7 @@ import {
 } from './cluster.js'
 import { observeClusterVersion } from './cluster-version.js'
 import { betweenRestarts, observeExitReason } from './crash-loop.js'
-import { isLayoutKnown, withAdoptedFacts, withDiscoveredFacts, withChecksumChanges } from './discovered.js'
+import { isLayoutKnown, withDiscovery } from './discovered.js'
 import {
   mayBePartitioned,
   metricsForObservation,
@@ -198,17 +198,17 @@ export interface InitialObservation {
 
 /**
  * Reads all hosts in parallel, in one round trip each. `sites` has one entry for each member of `desired`, in
- * any order, and `adopted` is in the order of the inputs. Changes nothing. Throws Failure if a host cannot be
+ * any order, and `found` is in the order of the inputs. Changes nothing. Throws Failure if a host cannot be
  * read.
  */
 export const startObservation = async (
   desired: RunSettings,
   sites: readonly Site[],
-  adopted: readonly (AdoptedHost | undefined)[] = [],
+  found: readonly (AdoptedHost | undefined)[] = [],
 ): Promise<InitialObservation> => {
   const members = await Promise.all(
     stayingAndLeavingMembers(desired).map((member, index) =>
-      observeHost(desired, member, sites, adopted[index]),
+      observeHost(desired, member, sites, found[index]),
     ),
   )
   const clusterObservation = observeCluster(members)
@@ -327,7 +327,7 @@ const observeHost = async (
   desired: RunSettings,
   member: Member,
   sites: readonly Site[],
-  adopted?: AdoptedHost,
+  found?: AdoptedHost,
 ) => {
   const site = sites.find((candidate) => candidate.member === member.name)
   if (!site) throw new Error(`there is no site for ${member.name}`)
@@ -346,10 +346,7 @@ const observeHost = async (
     handshake,
     metrics,
     ...facts,
-    // Recorded checksums show more reliably than file times whether the config and CA files have changed.
-    host: adopted
-      ? withAdoptedFacts(facts.host, withChecksumChanges(adopted, facts.checksumChanges))
-      : await withDiscoveredFacts(site, facts.host),
+    host: await withDiscovery(site, facts, found),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
   return betweenRestarts(site, { ...entry, results: await resultsAfterElection(entry) })

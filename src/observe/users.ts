@@ -6,7 +6,8 @@ import {
   type UserObserved,
   type AuthObserved,
 } from '../cluster/auth/users.js'
-import { type HostObserved, staysInForeignLayout } from '../cluster/observed-host.js'
+import { policyAfter } from '../cluster/layout-policy.js'
+import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RunSettings } from '../cluster/request.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
@@ -19,9 +20,9 @@ import { commonNameOf } from '../etcd/common-name.js'
 import { commonNameIn } from '../etcd/settings/peer-names.js'
 import { atCurrentAddress } from '../etcd/settings/settings.js'
 import { errorClause } from '../failure.js'
-import { clientToolsOf } from '../host/as-member.js'
 import type { Site } from '../host/site.js'
 import type { ServingMember } from './cluster.js'
+import { membersWithOtherPair } from './discovered.js'
 import { memberSites } from './gateway.js'
 import type { ObservedMember } from './links.js'
 import type { MemberMetrics } from './metrics-client.js'
@@ -78,7 +79,7 @@ export const observeUnmanagedUsers = async (
 const mayIssueNewName = (desired: RunSettings, hosts: Observed['hosts']): boolean => {
   const { clients = [], subject } = desired.certificates
   const getsNewName = (host: HostObserved): boolean =>
-    !staysInForeignLayout(desired, host) &&
+    policyAfter(desired, host).setsCertificate &&
     (!host.hasMemberData || commonNameOf(host.files.serverCertificate?.text ?? '') !== commonNameIn(subject))
   return clients.length > 0 || hosts.some(getsNewName)
 }
@@ -147,16 +148,6 @@ const relevantUserNames = (
   ]
   return [...new Set(names)].filter((name) => name !== '').sort()
 }
-
-/** Finds the adopted members whose host queries etcd with neither the server nor the peer certificate. */
-const membersWithOtherPair = (sites: readonly Site[]): readonly string[] =>
-  sites.flatMap((site) => {
-    const { files, clientPair } = site.layout.adopted ?? {}
-    const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path
-    return pairCertificate !== undefined && pairCertificate !== clientToolsOf(site)?.tls?.certificate
-      ? site.member
-      : []
-  })
 
 const stdoutOrThrow = (result: EtcdctlResult | undefined): string => {
   if (result?.code === 0) return result.stdout

@@ -3,9 +3,9 @@ import type { Desired } from '../cluster/desired.js'
 import type { V2Keys } from '../cluster/keys/v2-keys.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
-import { serviceSettings } from '../etcd/settings/settings.js'
 import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/storage/v2-keys.js'
 import { listV2Keys } from '../host/v2-keys.js'
+import { discoveredSettings } from './discovered.js'
 import type { ObservedMember } from './links.js'
 
 /** A host, with the beginning of its member's newest raft snapshot. */
@@ -24,7 +24,7 @@ const NOT_SERVED = 'response is invalid json'
  * `isUncertain` is true if the member's config file was not read.
  */
 const v2SettingsOf = ({ host, site }: ObservedMember, version: string) => {
-  const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: site.discovery?.config })
+  const settings = discoveredSettings(site, host)
   return {
     isEnabled: servesV2(version, settings?.get(ENABLE_V2).value),
     isUncertain: settings?.configFile?.isRead === false,

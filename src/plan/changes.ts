@@ -5,7 +5,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { Message } from '../message.js'
 import type { HostFinding } from './findings.js'
-import type { PlannedUnit, Finding } from './plan.js'
+import type { FileChange, Finding, PlannedUnit } from './plan.js'
 import type { RestartCause } from './stage.js'
 
 /** All differences between one member and the inputs, grouped by how they are fixed. */
@@ -33,12 +33,12 @@ export interface MemberChange {
   readonly renewalReasons: readonly string[]
   /** Problems that a rolling restart cannot fix. */
   readonly findings: readonly HostFinding[]
-  /** The text that its unit should have. */
-  readonly unit: string
-  /** Details of our systemd drop-in. Set only for an adopted member, whose `unit` is that drop-in. */
-  readonly adoptedDropIn?: Pick<PlannedUnit, 'config' | 'flags'>
-  /** True if the unit on the host differs from `unit`. */
-  readonly rewritesUnit: boolean
+  /** The unit that it should have, or our drop-in for another tool's unit. */
+  readonly unit: PlannedUnit
+  /** Replaces `unit` if its restart is left to a later run. */
+  readonly unitIfHeldBack: PlannedUnit
+  /** The files that must be written for `unit`; empty if the host has it already. */
+  readonly unitFiles: readonly FileChange[]
   readonly notes: readonly Message[]
   /** Problems that its next restart would run into, if this run does not restart it. */
   readonly warnings: readonly Message[]

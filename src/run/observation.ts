@@ -10,6 +10,7 @@ import type { Site } from '../host/site.js'
 import { observe } from '../observe/observe.js'
 import { withObservedUsers } from '../observe/users.js'
 import { ourMemberHoldsData, currentMemberOn } from '../plan/state/current-member.js'
+import { installationOn } from '../plan/state/installation.js'
 import { formatDuration } from '../time/format.js'
 import { userCallOptions } from './certificates/client-tls.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
@@ -183,13 +184,14 @@ const describeMissingData = (host: HostObserved): string =>
       : 'no data'
 
 const summarizeHost = (host: HostObserved): string => {
-  const { machine, service, binaries, hasMemberData, adopted, container } = host
+  const { machine, service, binaries, hasMemberData, container } = host
+  const { foundUnitPath } = installationOn(host)
   if (container !== undefined) return `${machine}, ${container}, ${host.process ? 'running' : 'stopped'}`
   return [
     machine,
     binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
     service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
-    ...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
+    ...(foundUnitPath ? [`started by ${foundUnitPath}`] : []),
     hasMemberData ? 'member data' : describeMissingData(host),
   ].join(', ')
 }

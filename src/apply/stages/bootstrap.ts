@@ -31,7 +31,7 @@ import {
 } from '../context.js'
 import { type DiskCheck, reportDisks, startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
-import { filesReadAtStart } from '../record-loaded.js'
+import { installerFor } from '../installer.js'
 import { fetchRelease, sendRelease, type StoredRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
@@ -75,7 +75,7 @@ export const removeBootstrapMarkers = (
   onAllHosts(
     hostsOfItems(context, items),
     'the cluster is healthy; the next run removes the bootstrap markers',
-    ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)),
+    ({ site }) => finishBootstrap(site, installerFor(site).filesReadAtStart(site, context.observed)),
     context.signal,
   )
 
@@ -148,6 +148,7 @@ export const prepareHosts = async (
   const diskChecks = new Map<HostContext, DiskCheck>()
   const prepareHost = async (host: HostContext): Promise<void> => {
     const { member, site } = host
+    const installer = installerFor(site)
     const setUp = async (): Promise<void> => {
       await perform(host, 'create-user')
       await perform(host, 'make-directories')
@@ -157,7 +158,7 @@ export const prepareHosts = async (
     }
     let release: StoredRelease | undefined
     const send = withDurationLogged('send release', async () => {
-      if (site.layout.adopted) await ensureDirectories(site)
+      await installer.prepareForRelease(site)
       // A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
       // release.
       const isMissing = isPlanned(host, 'note-bootstrap') && hostOf(observed, member).binDir?.exists === false
@@ -181,8 +182,7 @@ export const prepareHosts = async (
     }
     const unitWritten = writeUnit()
     const activate = async (): Promise<void> => {
-      // A later run rewrites an adopted member's drop-in only while that member still has another release.
-      if (site.layout.adopted) await unitWritten
+      await installer.awaitBeforeActivation(unitWritten)
       if (!release) return
       const kept = reusableTools(site.layout, release.version, hostOf(observed, member))
       await activateRelease(site, { binDir: site.layout.binDir, ...release }, kept)

@@ -4,6 +4,7 @@
 import { X509Certificate } from 'node:crypto'
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
 import { SETTINGS_ENDED_ENTRY } from '../../cluster/roll/history.js'
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
@@ -15,9 +16,10 @@ import { stageNext, type StagedFiles } from '../../host/staged-files.js'
 import type { Site } from '../../host/site.js'
 import { endsStagedSettings, followsUnrecordedEnd } from '../../plan/release/staged-settings.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
+import { peerCaOn } from '../../plan/state/installation.js'
 import { OpenFailure } from '../../ssh/host-session.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
-import { type NewPairs, issueNewPairs, stageAdoptedPairs } from '../adopted-pairs.js'
+import { installerFor, installRelease, type NewPairs } from '../installer.js'
 import {
   type ApplyContext,
   awaitAllThenThrowFirst,
@@ -27,8 +29,7 @@ import {
   itemsWithHosts,
 } from '../context.js'
 import { withDependentUnitChecks } from '../dependents.js'
-import { requireEtcdAcceptsCurrentPair, requireEtcdAcceptsNewPair } from '../check-key-pair.js'
-import { etcdBinary, flagsToTry, sendRelease, installRelease, type StoredRelease } from '../release.js'
+import { etcdBinary, flagsToTry, sendRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
 import { unconfirmedChangesTask, renewalTask, rollingRestartTask } from '../tasks.js'
 import { withDowngradeState } from './downgrade.js'
@@ -165,15 +166,11 @@ const renewPairs = async (
   context: ApplyContext,
   restarted: readonly string[],
 ): Promise<void> => {
-  const { desired, fileProvider, cleanupSites, say } = context
+  const { desired, cleanupSites, say } = context
   const caOf = peerCaLookup(context, restarted)
   const renewing = hostsOfItems(context, items)
-  const stageOne = async (host: HostContext): Promise<void> => {
-    if (host.site.layout.adopted) return stageNext(host.site, {}).then(() => stageAdoptedPairs(context, host))
-    const pair = await fileProvider.certificateFor(host.member)
-    await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) })
-    await stageNext(host.site, { pair })
-  }
+  const stageOne = (host: HostContext): Promise<void> =>
+    installerFor(host.site).stageWithNewPairs(context, host, {}, { caPem: caOf(host.member.name) })
   await awaitAllThenThrowFirst(
     renewing.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
   )
@@ -184,7 +181,7 @@ const renewPairs = async (
     say,
     pairsOf: (name) => {
       const host = renewing.find(({ member }) => member.name === name)
-      return host && issueNewPairs(context, host)
+      return host && installerFor(host.site).issueNewPairs(context, host.member)
     },
   })
   await context.runEngine(renewalTask(context, items), createRenewalEngine(verify), RENEW_RULES)
@@ -208,10 +205,8 @@ export const peerCaLookup =
   ) =>
   (name: string): string => {
     const host = hosts.find(({ member }) => member === name)
-    return (
-      host?.adopted?.peerCaPem ||
-      ((restarted.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem)
-    )
+    const keptCa = host && !policyOn(host).setsCa && peerCaOn(host)
+    return keptCa || ((restarted.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem)
   }
 
 /**
@@ -312,8 +307,8 @@ const stageMember = async (
   const caChanges = parts.includes('ca')
   const work = [stageFiles(context, host, parts, release)]
   // Staging need not wait for this test: a failure removes everything that was staged.
-  if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
-    work.push(requireEtcdAcceptsCurrentPair(context, host, { release, caChanges }))
+  if ((release || caChanges) && !parts.includes('certificate'))
+    work.push(installerFor(host.site).testCurrentPair(context, host, { release, caChanges }))
   await awaitAllThenThrowFirst(work)
 }
 
@@ -327,27 +322,23 @@ const stageFiles = async (
   parts: StagingItem['parts'],
   release: StoredRelease | undefined,
 ): Promise<void> => {
-  const { desired, fileProvider } = context
-  const { member, site } = host
+  const { desired } = context
+  const { site } = host
   const { text: unit, config } = host.unit()
   await tryFlags(site, {
     binary: etcdBinary(site.layout, release),
     version: desired.release.version,
     flags: flagsToTry(host.unit()),
   })
-  const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined
-  const pair =
-    parts.includes('certificate') && !renewsAdopted ? await fileProvider.certificateFor(member) : undefined
-  if (pair)
-    await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
+  const { caPem } = desired.certificates
   const next: StagedFiles = {
     ...(release ? { release } : {}),
     ...(parts.includes('unit') ? { unit, config } : {}),
-    ...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
-    ...(pair ? { pair } : {}),
+    ...(parts.includes('ca') ? { ca: caPem } : {}),
   }
-  await stageNext(site, next)
-  if (renewsAdopted) await stageAdoptedPairs(context, host)
+  if (parts.includes('certificate'))
+    await installerFor(site).stageWithNewPairs(context, host, next, { release, caPem })
+  else await stageNext(site, next)
 }
 
 /** Installs the release to get etcdctl and etcdutl, host by host, without a restart. Throws Failure. */

@@ -3,6 +3,7 @@ import { stageUnitMigration } from '../../host/unit-migration.js'
 import { tryFlags } from '../../host/release.js'
 import type { StageItems } from '../../plan/stage.js'
 import { adoptedHostOf } from '../../plan/state/adopted.js'
+import { layoutOn } from '../../plan/state/installation.js'
 import { obsoleteFiles } from '../../plan/state/old-unit.js'
 import { type ApplyContext, type HostContext, onAllHosts } from '../context.js'
 import { etcdBinary, flagsToTry } from '../release.js'
@@ -40,7 +41,7 @@ export const stageNewLayout = async (
   const host = adoptedHostOf(observed, member)
   await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags: flagsToTry(unit()) })
   await stageUnitMigration(site, {
-    from: host.adopted.layout,
+    from: layoutOn(host, layout),
     unit: unit().text,
     obsolete: obsoleteFiles(host, layout),
   })

@@ -10,6 +10,7 @@ import {
   type RestoreRecord,
   revisionBump,
 } from '../../cluster/data/restore-record.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import { RESTORED_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { snapshotTool } from '../../etcd/storage/data.js'
@@ -303,7 +304,7 @@ export const startRestoredMembers: Executor = async (items, restoreContext) => {
     // Another tool's service that was running may be disabled on purpose.
     const how = !staysInCluster(context, host)
       ? 'disable'
-      : host.site.layout.adopted && opened.wasRunning
+      : !policyOf(host.site.layout).managesService && opened.wasRunning
         ? 'start'
         : 'enable'
     await enqueue(host.site, () => activateRestoredData(host.site, opened, how))

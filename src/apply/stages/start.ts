@@ -1,4 +1,5 @@
 import { shell } from '../../advised-command.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { withLayouts } from '../../cluster/request.js'
 import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
@@ -171,9 +172,9 @@ export const servingHosts = async (
 ): Promise<readonly HostContext[]> => {
   const serve = await Promise.all(
     hosts.map(async ({ member, site }) => {
-      const { binaries, adopted } = hostOf(observed, member)
+      const { binaries } = hostOf(observed, member)
       // The next step installs etcdctl.
-      if (!binaries.etcdctl && !adopted) return true
+      if (!binaries.etcdctl && policyOn(hostOf(observed, member)).installsEtcdctl) return true
       const queryFrom = binaries.etcdctl
         ? site
         : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.site ?? site)

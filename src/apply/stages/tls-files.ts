@@ -4,7 +4,7 @@ import { ensureDirectories, putFiles } from '../../host/files.js'
 import type { StageItems } from '../../plan/stage.js'
 import { addedTlsFiles, firstCertificateRequest } from '../../plan/state/added-tls.js'
 import { adoptedHostOf } from '../../plan/state/adopted.js'
-import type { IssuingContext } from '../adopted-pairs.js'
+import type { IssuingContext } from '../installer.js'
 import {
   type ApplyContext,
   type CertificatePair,

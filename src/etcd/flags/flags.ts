@@ -6,10 +6,12 @@
 import { bindAddresses, hasAddressOptions, localUrl, withAddress } from '../../cluster/addresses.js'
 import {
   type Desired,
+  desiredFor,
   type EtcdFlag,
   type InheritedSettings,
   lastFlag,
   layoutOf,
+  type MemberLayouts,
   requestedFlagValues,
 } from '../../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../../cluster/member.js'
@@ -296,10 +298,7 @@ export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
   requestedFlagValues(etcd, 'enable-grpc-gateway').some(isGoFalse)
 
 /** Returns a member's quota in bytes once the inputs are applied; Infinity if unlimited. */
-export const databaseQuota = (
-  desired: Pick<Desired, 'etcd' | 'layout' | 'adoptedLayouts'>,
-  name: string,
-): number => {
+export const databaseQuota = (desired: Pick<Desired, 'etcd'> & MemberLayouts, name: string): number => {
   const { inherited, args } = desired.etcd
   const { adopted } = layoutOf(desired, { name })
   const inheritedFlags = inherited?.find(({ member }) => member === name)?.flags
@@ -309,3 +308,7 @@ export const databaseQuota = (
   const defaults = inheritedFlags ? [] : TUNING
   return quotaFor(lastFlag([...defaults, ...retainedFlagsOf(desired, name)], QUOTA_FLAG))
 }
+
+/** Returns the flags in the unit that a run writes; undefined if the member keeps another tool's unit. */
+export const unitFlags = (desired: Desired, member: Member): readonly EtcdFlag[] | undefined =>
+  layoutOf(desired, member).adopted ? undefined : memberFlags(desiredFor(desired, member), member)

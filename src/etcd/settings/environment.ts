@@ -4,7 +4,7 @@ import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net'
 import { shell } from '../../advised-command.js'
 import { parseEnvironmentFile } from '../../cluster/facts/environment-file.js'
 import type { EnvironmentFact, EnvironmentRow } from '../../cluster/facts/service.js'
-import { expandSpecifiers, type Specifiers, splitWords } from '../unit/parse-unit.js'
+import { expandSpecifiers, parseExecStart, type Specifiers, splitWords } from '../unit/parse-unit.js'
 import type { SettingsFormat, RawSetting } from './config-file.js'
 import { isSecretVariable } from './redact.js'
 
@@ -213,3 +213,21 @@ const MAPPED_BITS = 96
 // These are functions because Node's first check of an IPv6 address takes milliseconds.
 const allOfIpv4 = () => makeNetwork('::ffff:0:0', MAPPED_BITS)!
 const loopbackNetworks = () => [makeNetwork('127.0.0.0', 8)!, makeNetwork('::1')!]
+
+/** Returns the command that drop-ins set with `ExecStart=`, and its source; undefined if they set none. */
+export const dropInCommand = ({
+  given,
+}: EnvironmentFact): { readonly source: string; readonly argv: readonly string[] } | undefined => {
+  const rows = given.filter(({ kind }) => kind === 'start')
+  const text = rows
+    .map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
+    .join('\n')
+  const argv = parseExecStart(`[Service]\n${text}\n`)
+  const first = rows.findLast(({ text: line }, index) => line !== '' && !isContinuation(rows, index))
+  return argv === undefined || first === undefined
+    ? undefined
+    : { source: `${first.file}, line ${first.line}`, argv }
+}
+
+const isContinuation = (rows: readonly { readonly text: string }[], index: number): boolean =>
+  rows[index - 1]?.text.endsWith('\\') ?? false

@@ -7,6 +7,7 @@ import { peerAddressOf } from '../../cluster/addresses.js'
 import { type Desired, isInputSet } from '../../cluster/desired.js'
 import type { FileAtPath } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import { caFilePaths } from '../../cluster/paths.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
 import { type CertificateRequest, MEMBER_USAGES } from '../../pki/issue.js'
@@ -17,7 +18,7 @@ import { reviewReissuedCas } from '../certificates/outdated-ca.js'
 import { coversAddress, requiredPeerUsages } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import { migrationAdviceSuffix } from '../state/adopted.js'
-import { peerCaOn } from '../state/installation.js'
+import { installationOn, peerCaOn } from '../state/installation.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundKeyPair {
@@ -96,9 +97,10 @@ const whyPairNotReplaceable = (
   { certificate, key, leaf }: FoundKeyPair,
   host: HostObserved,
 ): string | undefined => {
-  const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {}
+  const { foundLayout } = installationOn(host)
+  const caPaths = foundLayout ? caFilePaths(foundLayout) : []
   if (/\p{Cc}/u.test(certificate.path + key.path)) return 'has a control character in its path'
-  if ([key.path, ca?.path, peerCa?.path].includes(certificate.path)) return 'is also its key file or CA file'
+  if ([key.path, ...caPaths].includes(certificate.path)) return 'is also its key file or CA file'
   if (certificate.obstacle === 'content') return 'is in one file with a private key'
   if (key.obstacle === 'content') return `has no PEM key in ${key.path}`
   const linked = [certificate, key].find(({ obstacle }) => obstacle === 'link')

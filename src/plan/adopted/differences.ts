@@ -26,7 +26,8 @@ import { type HostFinding, when } from '../findings.js'
 import type { FileChange } from '../plan.js'
 import type { RestartCause } from '../stage.js'
 import { tlsRequestFor } from '../state/added-tls.js'
-import { type AdoptedMember, migrationAdviceSuffix, startConfigOf } from '../state/adopted.js'
+import { type AdoptedMember, isAdopted, migrationAdviceSuffix, startConfigOf } from '../state/adopted.js'
+import { hostOf } from '../state/hosts.js'
 import { type MovedMember, movedReason } from '../state/moved-members.js'
 import { clusterVersionOf, currentVersionOf, whyStartIsUnsafe } from '../state/versions.js'
 import { adoptedRenewal } from './certificates.js'
@@ -97,15 +98,17 @@ const inputsAskForNewDropIn = (
   )
 
 /**
- * Returns the etcd settings that an adopted member has once the inputs are applied, under the names that they
- * have in `runningVersion`.
+ * Returns the etcd settings that a member has under another tool's unit once the inputs are applied, with the
+ * names that they have in its present release. Returns undefined if the member has or gets our unit.
  */
-export const settingsAfterRun = (
+export const settingsUnderDropIn = (
   desired: TargetState,
+  observed: Observed,
   member: Member,
-  host: AdoptedMember,
-  runningVersion: string,
-): readonly EtcdFlag[] => {
+): readonly EtcdFlag[] | undefined => {
+  const host = hostOf(observed, member)
+  if (!isAdopted(host) || desired.migrateLayout) return undefined
+  const runningVersion = currentVersionOf(host, observed.cluster)
   // The last step of a migration to TLS: `peers` moves the peers to TLS, and `close` also ends plain HTTP.
   const finalTlsStep = desired.tls && ({ tlsStep: desired.tls === 'only' ? 'close' : 'peers' } as const)
   const target = { ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } }
@@ -182,7 +185,7 @@ export const adoptedChange = (
   const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(movedReason)
   if (addressReasons.length > 0) restartCauses.set('address', addressReasons)
   const overridden = whyStartIsUnsafe(observed, host) === undefined ? undefined : requested.overridden
-  const restartBlockers = [...pendingEditFindings(host, overridden), ...forceFlagFindings(desired, host)]
+  const restartBlockers = [...pendingEditFindings(host, overridden), ...forceFlagFindings(host)]
   const dropInMessages = dropInRemarks(host, version, dropInPlan ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'
@@ -198,6 +201,8 @@ export const adoptedChange = (
   const tool = snapshotTool(release.version)
   const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool]
   const peerFlags = desired.members.length === 1 ? flagsForPeers(member, host) : undefined
+  const presentDropIn = host.adopted.override.unitText ?? ''
+  const { dropIn = presentDropIn, config } = dropInPlan?.files ?? {}
   const withMember = (message: Message): Message => ofMember(member.name, message)
   return {
     member,
@@ -220,9 +225,9 @@ export const adoptedChange = (
       ...(dropInPlan?.findings ?? []),
       ...(restartCauses.size > 0 ? restartBlockers : []),
     ],
-    unit: dropInPlan?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-    adoptedDropIn: { flags: requested.flags, config: dropInPlan?.files?.config },
-    rewritesUnit: restartCauses.has('unit'),
+    unit: { member: member.name, text: dropIn, flags: requested.flags, config },
+    unitIfHeldBack: { member: member.name, text: presentDropIn, flags: [] },
+    unitFiles: restartCauses.has('unit') ? dropInFileChanges(host, dropIn, config) : [],
     warnings: [
       ...restartBlockers.map(({ problem, next, advisedFlags }) => ({
         text: `${problem}; ${next}`,

@@ -1,13 +1,13 @@
 /** Makes the only member of an adopted cluster reachable for new peers. */
 import { bindAddresses, withAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/choose-cluster.js'
-import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 
 /**
@@ -17,7 +17,9 @@ import { hostOf } from '../state/hosts.js'
 export const flagsForPeers = (member: Member, host: HostObserved): readonly EtcdFlag[] | undefined => {
   const { peerUrl, address, peer = address } = member
   const settings =
-    isAdopted(host) && host.environment?.process && !isLocalUrl(peerUrl) ? runningSettings(host) : undefined
+    !policyOn(host).setsAddresses && host.environment?.process && !isLocalUrl(peerUrl)
+      ? runningSettings(host)
+      : undefined
   if (settings === undefined || settings.configFile?.isRead === false) return undefined
   if (!settings.urls('initial-advertise-peer-urls').every(isLocalUrl)) return undefined
   const listening = settings.urls('listen-peer-urls')

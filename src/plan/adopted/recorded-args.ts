@@ -5,19 +5,18 @@
 import { type Desired, setsEtcdArgs } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
-import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
 import type { Message } from '../../message.js'
 import type { Plan, StepPlan } from '../plan.js'
-import { isAdopted, startConfigOf } from '../state/adopted.js'
+import { installationOn } from '../state/installation.js'
 import { describeFlags } from '../unset-inputs/retained-args.js'
 
 /** Adds the recorded flags to every finding and warning that has `advisedFlags`. */
 export const withRecordedArgs = (plan: Plan, runDesired: Desired, { hosts }: Observed): Plan => {
   if (setsEtcdArgs(runDesired.etcd)) return plan
   // A migration turns the flags of a drop-in into inherited ones, which `etcd-args` does not replace.
-  const inDropIns = (runDesired.migrateLayout ? [] : hosts)
-    .filter(isAdopted)
-    .flatMap((host) => readDropIn(startConfigOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
+  const inDropIns = (runDesired.migrateLayout ? [] : hosts).flatMap(
+    (host) => readDropIn(installationOn(host).dropInText ?? '').args ?? [],
+  )
   const withOtherFlags = (advice: string, advisedFlags: readonly string[] | undefined): string => {
     const others = [...runDesired.etcd.args, ...inDropIns].filter(
       ({ name }) => advisedFlags?.includes(name) === false,

@@ -20,6 +20,7 @@ import {
   startConfigOf,
   nextStartOfAdopted,
 } from '../state/adopted.js'
+import { installationOn } from '../state/installation.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
@@ -33,13 +34,11 @@ const hasSandbox = (host: AdoptedMember): boolean =>
  * Reports a member that runs as root while another user controls its data directory, as with KubeKey. A
  * restore works there as the service's user, and root must not work where other users can swap files.
  */
-export const unsafeDataDirectoryFindings = ({
-  adopted,
-  dataDir,
-  exposedParents = [],
-}: HostObserved): readonly HostFinding[] => {
-  if (adopted?.layout.serviceUser !== 'root') return []
-  const ownedByOthers = when(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir)
+export const unsafeDataDirectoryFindings = (host: HostObserved): readonly HostFinding[] => {
+  const { dataDir, exposedParents = [] } = host
+  const { foundLayout } = installationOn(host)
+  if (foundLayout?.serviceUser !== 'root') return []
+  const ownedByOthers = when(dataDir.exists && dataDir.owner !== 'root', foundLayout.dataDir)
   const writableByOthers = exposedParents
     .filter(({ of: leadsTo }) => leadsTo === 'data' || leadsTo === 'wal')
     .map(({ path }) => path)

@@ -1,6 +1,7 @@
 /** Checks the hosts of a new cluster, and plans its bootstrap. */
 import { firstDestroyedMember } from '../../cluster/data/history.js'
 import { type Desired, describeCluster } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -55,7 +56,7 @@ export const newMemberFindings = (
       tasks: bootstrapTasks(desired, host),
       ...databaseFromLeader(desired, observed, host),
     }),
-    ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
+    ...(policyOf(desired.layout).setsAllFlags ? environmentFindings(desired, member, host) : []),
   ])
 }
 

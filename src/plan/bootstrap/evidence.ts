@@ -18,6 +18,7 @@ import type { Finding } from '../plan.js'
 import { bootstrapMarker, describeMarker, sameMarker } from '../state/bootstrap-marker.js'
 import { managerOf, ourMemberHoldsData, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import { findListedMember } from '../state/member-list.js'
 import { presentMemberOn } from '../state/present-members.js'
 import { retainedDirectories } from '../unset-inputs/retained-inputs.js'
@@ -103,10 +104,11 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
       `holds data in ${dataDir} from an unfinished bootstrap that was started with ${markerInputs}`,
     )
   }
-  const { process, adopted } = host
-  // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
-  if (adopted) {
-    const clause = `has ${unitName(adopted.layout)}, but no log in ${effectiveWalDir(adopted.layout)}`
+  const { process } = host
+  const { foundLayout } = installationOn(host)
+  // These directories were read from its unit, so its data cannot be elsewhere.
+  if (foundLayout) {
+    const clause = `has ${unitName(foundLayout)}, but no log in ${effectiveWalDir(foundLayout)}`
     return host.service.activeState === 'active'
       ? evidence('unlinked', `${clause}, although it runs`)
       : evidence('lost', clause)

@@ -4,13 +4,8 @@
  * members allow both names, get certificates with the new name, and then allow only the new name. Each
  * observation shows which step is next.
  */
-import {
-  type Desired,
-  type DesiredCertificates,
-  isAdoptedCluster,
-  isInputSet,
-  lastFlag,
-} from '../../cluster/desired.js'
+import { type Desired, type DesiredCertificates, isInputSet, lastFlag } from '../../cluster/desired.js'
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -97,7 +92,8 @@ export const nextCnChangeStep = (
 ): CnChangeStep | undefined => {
   // A bootstrap restarts all its members at once, so it needs no intermediate step.
   const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker)
-  if (runDesired.operation !== 'deploy' || isAdoptedCluster(runDesired) || isBootstrap) return undefined
+  if (runDesired.operation !== 'deploy' || !clusterPolicy(runDesired).setsCertificate || isBootstrap)
+    return undefined
   const members = hostsOfMembers(hosts)
   const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)]
   if (allowedNow.length === 0 && allowedAtEnd === '') return undefined
@@ -186,7 +182,7 @@ const EMPTY_VALUE_CAVEAT =
 
 /** Reports inputs with which members would reject each other, or their peer port silently open to clients. */
 export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] => {
-  if (isAdoptedCluster(desired)) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
+  if (!clusterPolicy(desired).setsCertificate) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
   const [allowed, name] = [requestedAllowedNames(desired), commonNameIn(desired.certificates.subject)]
   const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'))
   const canBeWritten = isValidAllowedCn(name) && !/\s/.test(name)
@@ -238,7 +234,7 @@ const adoptedPeerNameFindings = (desired: Desired, members: readonly HostObserve
 /** Reports a step whose members would get several names in `ALLOWED_CN`, on a release that takes only one. */
 export const multipleCnFindings = (runDesired: Desired, target: Desired): readonly Finding[] => {
   const { version } = target.release
-  const allowed = isAdoptedCluster(target) ? '' : requestedAllowedNames(target)
+  const allowed = clusterPolicy(target).setsAllFlags ? requestedAllowedNames(target) : ''
   const isList = allowed.includes(',') && allowed !== commonNameIn(target.certificates.subject)
   return when(isList && !supportsAllowedCnList(version), {
     kind: 'peer-name-list',
@@ -260,11 +256,10 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
   const { clients = [], subject } = desired.certificates
   if (clients.length === 0) return []
   const members = hostsOfMembers(hosts)
-  const requested = isAdoptedCluster(desired)
-    ? lastFlag(desired.etcd.args, ALLOWED_CN)
-    : requestedAllowedNames(desired)
+  const { setsAllFlags, setsCertificate } = clusterPolicy(desired)
+  const requested = setsAllFlags ? requestedAllowedNames(desired) : lastFlag(desired.etcd.args, ALLOWED_CN)
   const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)]
-  const memberNames = [...members.map(peerNameOn), ...when(!isAdoptedCluster(desired), commonNameIn(subject))]
+  const memberNames = [...members.map(peerNameOn), ...when(setsCertificate, commonNameIn(subject))]
   const reservedNames = memberNames.filter((name = '') =>
     allowedValues.some((allowed) => admitsNameExplicitly(allowed, name)),
   )

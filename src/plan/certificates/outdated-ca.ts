@@ -1,5 +1,6 @@
 /** CA certificates on the hosts that have expired or were reissued, and that a deploy cannot replace. */
 import type { Desired } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { type CertificateFacts, certificatesIn, latestReissue } from '../../pki/certificate.js'
@@ -10,8 +11,7 @@ import { formatTimestamp } from '../../time/format.js'
 import { blockedIfAny } from '../blocked.js'
 import { type HostFinding, when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { isAdopted } from '../state/adopted.js'
-import { installationOn } from '../state/installation.js'
+import { installationOn, layoutOn } from '../state/installation.js'
 
 /** The CA that expires first in the chain of one port, and the file that contains it. */
 interface CaInUse {
@@ -53,9 +53,9 @@ export const refusalOfExpiredCa = (
   now: Date,
 ): Plan | undefined => {
   const members = hosts.filter(({ hasMemberData }) => hasMemberData)
-  // A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if
-  // etcd-deploy installed it, because a restart then replaces its CA file.
-  if (members.length === 1 && (cluster !== undefined || !members.some(isAdopted))) return undefined
+  // A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if a
+  // restart replaces its CA file.
+  if (members.length === 1 && (cluster !== undefined || policyOn(members[0]!).setsCa)) return undefined
   const findings = members.map((host) => expiredCaFindings(desired, host, now))
   if (findings.some(({ length }) => length === 0)) return undefined
   return blockedIfAny("the members' CA has expired", findings.flat())
@@ -68,9 +68,9 @@ const expiredCaFindings = ({ layout }: Desired, host: HostObserved, now: Date): 
       kind: 'issuer-not-trusted',
       about: aboutMembers(host.member),
       problem: describeCaInUse(used, now),
-      next: host.adopted
-        ? `reissue that CA with the same name and key and set ca-cert to it; then stop ${host.adopted.layout.serviceName} on all hosts, replace the expired certificate in ${used.path} on each, and deploy again`
-        : expiredCaAdvice(layout.serviceName, used.path),
+      next: policyOn(host).setsCa
+        ? expiredCaAdvice(layout.serviceName, used.path)
+        : `reissue that CA with the same name and key and set ca-cert to it; then stop ${layoutOn(host, layout).serviceName} on all hosts, replace the expired certificate in ${used.path} on each, and deploy again`,
     }))
 
 export const expiredCaAdvice = (serviceName: string, caPath: string): string =>

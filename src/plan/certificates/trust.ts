@@ -1,5 +1,6 @@
 /** Checks that a change of CAs or certificates leaves the members trusting each other at every moment. */
 import { layoutOf } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/paths.js'
 import type { TargetCertificates, TargetState } from '../../cluster/target.js'
@@ -65,7 +66,7 @@ export const checkTrust = (
   const wantedCas = certificates.caPem
   const hosts = allHosts.filter((host) => !isDownWithForeignCa(host, allHosts))
   const presentCas = hosts.map(({ files }) => files.ca?.text ?? '')
-  const inOurLayout = hosts.filter(({ member: name }) => layoutOf(desired, { name }).adopted === undefined)
+  const inOurLayout = hosts.filter(({ member: name }) => policyOf(layoutOf(desired, { name })).setsCa)
   const isCaChanging =
     wantedCas !== '' && !inOurLayout.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wantedCas))
   const issuer = certificates.issuerPem ?? wantedCas

@@ -1,14 +1,13 @@
 /** Plans the rolling restart and other changes that bring an existing cluster to one desired state. */
 
 import { shell } from '../../advised-command.js'
-import { describeCluster } from '../../cluster/desired.js'
-import { staysInForeignLayout } from '../../cluster/observed-host.js'
+import { describeCluster, layoutOf } from '../../cluster/desired.js'
+import { policyAfter, policyOf } from '../../cluster/layout-policy.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { describeMixedVersions } from '../../cluster/version.js'
 import type { UpgradeCheck } from '../../etcd/releases/upgrade.js'
 import { count } from '../../text.js'
-import { dropInFileChanges } from '../adopted/differences.js'
 import { blockedIfAny } from '../blocked.js'
 import { caNotes, caSummary, caWarnings } from '../certificates/ca-summary.js'
 import { checkTrust, type TrustCheck } from '../certificates/trust.js'
@@ -16,7 +15,6 @@ import type { MemberChange } from '../changes.js'
 import { environmentNotesAndWarnings } from '../checks/environment.js'
 import { linkFindings, proxyWarnings } from '../checks/links.js'
 import { surplusMemberFinding } from '../checks/surplus-members.js'
-import { unitChange } from '../differences/text-diff.js'
 import { withSubject } from '../findings.js'
 import { onlyFinishesEarlierWork } from '../plan-kind.js'
 import {
@@ -58,7 +56,6 @@ import { snapshotBeforeRestarts, snapshotMember } from '../stages/change.js'
 import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
-import { isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
 import { currentVersionsOf } from '../state/versions.js'
 import { knownChangesFor } from '../warnings/known-changes.js'
@@ -75,7 +72,7 @@ import { summariseChange } from './summary.js'
 const limitWithoutQuorum = (change: MemberChange): MemberChange => ({
   ...change,
   restartCauses: new Map(),
-  rewritesUnit: false,
+  unitFiles: [],
   renewalReasons: change.isCertRejected ? change.renewalReasons : [],
 })
 
@@ -260,7 +257,7 @@ const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
     }),
     ...summariseChange({ clusterId, changes, restarting: [], upgrade: undefined }),
     notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
-    units: plannedUnits(changes),
+    units: changes.map(({ unit }) => unit),
   }
 }
 
@@ -329,7 +326,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
     enablesDowngrade: enablesDowngrade(assessment),
     skipsVerify: false,
   })
-  const units = plannedUnits(changes)
+  const units = changes.map(({ unit }) => unit)
   const common = {
     clusterId: clusterId || undefined,
     ...notesAndWarnings(assessment, stages, upgrade),
@@ -338,13 +335,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
   }
   if (onlyFinishesEarlierWork(stages))
     return { ...planWithoutChanges(assessment, { stages, units }), ...common }
-  const files = changes
-    .filter(({ rewritesUnit }) => rewritesUnit)
-    .flatMap(({ host, unit, adoptedDropIn }) =>
-      adoptedDropIn && isAdopted(host)
-        ? dropInFileChanges(host, unit, adoptedDropIn.config)
-        : unitChange(desired, host, unit),
-    )
+  const files = changes.flatMap(({ unitFiles }) => unitFiles)
   return {
     kind: 'ready',
     stages,
@@ -371,7 +362,9 @@ const notesAndWarnings = (
   upgrade: UpgradePlan | undefined,
 ): Pick<ReadyPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment
-  const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member))
+  const inOurLayout = changes
+    .map(({ member }) => member)
+    .filter((member) => policyOf(layoutOf(desired, member)).setsAllFlags)
   const environment = environmentNotesAndWarnings({ ...desired, members: inOurLayout }, observed)
   const { clientEffects, ...behaviorChanges } = knownChangesFor(desired, observed, assessment.restarting)
   const oldWal = oldWalPrecaution(desired, observed, upgrade)
@@ -402,7 +395,9 @@ const notesAndWarnings = (
     ...caWarnings(desired, laterTargets, observed.hosts, assessment.trust),
     ...assessment.trust.removedCaWarnings,
     ...environment.warnings,
-    ...observed.hosts.flatMap((host) => riskWarnings(desired, host, staysInForeignLayout(desired, host))),
+    ...observed.hosts.flatMap((host) =>
+      riskWarnings(desired, host, !policyAfter(desired, host).setsAllFlags),
+    ),
     ...changes.flatMap((member) => member.warnings),
     ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
     ...inOurLayout.flatMap((member) => proxyWarnings(desired, observed, member)),
@@ -423,9 +418,6 @@ const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
   changes.some(({ isCertRejected }) => isCertRejected) ||
   (changes.some(({ renewalReasons }) => renewalReasons.length > 0) &&
     changes.some(({ toolInstallReasons }) => toolInstallReasons.length > 0))
-
-const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
-  changes.map(({ member, unit, adoptedDropIn }) => ({ member: member.name, text: unit, ...adoptedDropIn }))
 
 const membershipFindings = (desired: TargetState, observed: Observed): readonly Finding[] =>
   observed.cluster === undefined

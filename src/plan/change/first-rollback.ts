@@ -87,7 +87,7 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
       snapshotOn: snapshotBeforeRestarts(snapshotOn),
       skipsVerify: true,
     }),
-    units: [{ member: name, text: change.unit, ...change.adoptedDropIn }],
+    units: [change.unit],
     quorum: {
       voters,
       quorum,

@@ -26,6 +26,7 @@ import {
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { inheritedListenerFindings } from '../checks/plain-listeners.js'
 import { differencesOf } from '../differences/differences.js'
+import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import type { Aspect, FixedBy } from '../plan.js'
@@ -140,8 +141,12 @@ const changeInOurLayout = (
         ? envFindings
         : dropInFindings(host, restartReasons('flags'))),
     ],
-    unit,
-    rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
+    unit: { member: member.name, text: unit },
+    unitIfHeldBack: {
+      member: member.name,
+      text: restartCauses.has('unit') ? (host.service.unit?.text ?? '') : unit,
+    },
+    unitFiles: differences.some(({ aspect }) => aspect === 'unit') ? [unitChange(desired, host, unit)] : [],
     warnings: [
       ...(needsRestart ? [] : envFindings).map(({ problem, next, advisedFlags }) => ({
         text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,

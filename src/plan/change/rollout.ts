@@ -3,11 +3,11 @@
  * the requested version and settings. Hosts store no progress: each run counts the members that need no
  * restart, so repeating a run changes nothing.
  */
-import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
+import { type Desired, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
-import { memberFlags } from '../../etcd/flags/flags.js'
+import { unitFlags } from '../../etcd/flags/flags.js'
 import { atAddressIn, currentFlags, knownSettings, serviceSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
@@ -21,7 +21,6 @@ import {
   WITHOUT_VERSION_FIRST_ADVICE,
 } from '../plan.js'
 import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
-import { installationOn } from '../state/installation.js'
 import { isDowngradeEnabled } from '../state/versions.js'
 
 /** Removes a `stop-after` that includes every member. Any other limit holds back a member that stays. */
@@ -121,7 +120,7 @@ const inRolloutOrder = (
 
 /** Removes a member's restart. A stopped member is still started, with the files that it has. */
 const holdBack = (change: MemberChange): MemberChange => {
-  const { host, restartCauses, adoptedDropIn } = change
+  const { restartCauses, unitIfHeldBack } = change
   const startCauses = [...restartCauses].filter(
     ([cause]) => isStopped(change) && ['process', 'certificate'].includes(cause),
   )
@@ -130,12 +129,8 @@ const holdBack = (change: MemberChange): MemberChange => {
     restartCauses: new Map(startCauses),
     keepsVersion: true,
     linksFixedByRestart: undefined,
-    ...(adoptedDropIn && { adoptedDropIn: { flags: [] } }),
-    ...(restartCauses.has('unit') && {
-      rewritesUnit: false,
-      // For a member that another tool installed, `unit` is our drop-in.
-      unit: (adoptedDropIn ? installationOn(host).dropInText : host.service.unit?.text) ?? '',
-    }),
+    unit: unitIfHeldBack,
+    ...(restartCauses.has('unit') && { unitFiles: [] }),
   }
 }
 
@@ -189,16 +184,11 @@ const changesUrls = ({ member, host, restartCauses }: MemberChange): boolean =>
   restartCauses.has('address') ||
   (restartCauses.has('unit') && atAddressIn(serviceSettings(host), member).clientUrl !== member.clientUrl)
 
-const changesAuthToken = (
-  desired: TargetState,
-  { member, host, restartCauses, adoptedDropIn }: MemberChange,
-): boolean => {
+const changesAuthToken = (desired: TargetState, { member, host, restartCauses }: MemberChange): boolean => {
   const running = knownSettings(host)
   if (!restartCauses.has('unit') || running === undefined) return false
   const present = lastFlag(running, 'auth-token')
-  const requested = adoptedDropIn
-    ? (lastFlag(desired.etcd.args, 'auth-token') ?? present)
-    : lastFlag(memberFlags(desiredFor(desired, member), member), 'auth-token')
+  const requested = lastFlag(unitFlags(desired, member) ?? [...running, ...desired.etcd.args], 'auth-token')
   return (requested ?? 'simple') !== (present ?? 'simple')
 }
 

@@ -7,6 +7,7 @@ import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { clocksAgree, describeSkew, MAX_SKEW_MS } from '../../cluster/facts/clock.js'
 import type { ExposedFact } from '../../cluster/facts/files.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
@@ -47,7 +48,7 @@ export const accountCheck: HostCheck = {
     if (user === 'root') return []
     // A bootstrap creates the user.
     if (!host.userExists) return when(!tasks.has('bootstrap'), missingUserFinding(user, dataDir))
-    if (host.account === undefined || layout.adopted) return []
+    if (host.account === undefined || !policyOf(layout).createsAccount) return []
     const { uid, nameOfUid, groupExists } = host.account
     return [
       ...when(!groupExists, {
@@ -251,7 +252,8 @@ const sharedCaFileCheck: HostCheck = {
   blocks: ['restart'], // foreign-files.ts covers new members, together with their other files.
   find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
     const kubernetesFile = kubernetesCertificates.find((path) => parentOf(path) === layout.caDir)
-    if (kubernetesFile === undefined || layout.adopted || !files.ca || certificates.caPem === '') return []
+    if (kubernetesFile === undefined || !policyOf(layout).setsCa || !files.ca || certificates.caPem === '')
+      return []
     const [present, wanted] = [files.ca.text, certificates.caPem]
     return when(casMissingFrom(present, wanted).length + casMissingFrom(wanted, present).length > 0, {
       kind: 'ca-file-shared',

@@ -13,20 +13,13 @@ import { isGoFalse } from '../../etcd/flags/catalogue.js'
 import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
-import {
-  parseFlags,
-  isAtAddressesOf,
-  isPositional,
-  resolveSettings,
-  type Settings,
-  unitSettings,
-} from '../../etcd/settings/settings.js'
+import { parseFlags, isAtAddressesOf, isPositional } from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { rejectedSettings } from '../../etcd/validation/validate.js'
 import { type Edit, editedVariables, pendingEditsOfAdopted } from '../differences/pending-edits.js'
 import { changesBetween, relevantFlags } from '../differences/unit.js'
 import type { HostFinding } from '../findings.js'
-import { isAdopted, nextStartOfAdopted } from '../state/adopted.js'
+import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 import { installationOn } from '../state/installation.js'
 import { nextStartOf } from './environment.js'
@@ -117,14 +110,6 @@ const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: B
   return skipsSyncs(settings.value('unsafe-no-fsync')) ? NO_SYNC : undefined
 }
 
-const editedSettings = (desired: Desired, host: HostObserved): Settings | undefined => {
-  if (isAdopted(host)) return nextStartOfAdopted(host)
-  const start = nextStartOf(desired, host)
-  return start?.commandOverride
-    ? resolveSettings({ ...start, argv: start.commandOverride.argv })
-    : unitSettings(host)
-}
-
 export const refusedEditFindings = (
   desired: Desired,
   observed: Observed,
@@ -137,7 +122,7 @@ export const refusedEditFindings = (
   const installed = host.binaries.etcd?.version || version
   const rejected = rejectedSettings({
     version: installed,
-    settings: editedSettings(desiredFor(desired, member), host),
+    settings: installationOn(host).nextStart,
   })
   return edits.flatMap((edit) => {
     const invalid = rejected.find(({ flags }) => edit.kind === 'config file' || flags.includes(edit.name))

@@ -12,20 +12,16 @@ import { whyVariableIgnored } from '../../etcd/flags/check-flag.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
 import {
-  PROXY_VARIABLES,
-  nextStartVariables,
-  type Variable,
-  formatVariable,
-  variableForFlag,
-  processVariables,
+  dropInCommand,
   flagForVariable,
+  formatVariable,
+  nextStartVariables,
+  processVariables,
+  PROXY_VARIABLES,
+  type Variable,
+  variableForFlag,
 } from '../../etcd/settings/environment.js'
-import {
-  resolveSettings,
-  runningSettings,
-  type Settings,
-  unitSettings,
-} from '../../etcd/settings/settings.js'
+import { resolveSettings, runningSettings, type Settings } from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { variablesIn } from '../../etcd/unit/service-settings.js'
 import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
@@ -34,6 +30,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 import type { HostCheck } from './space.js'
 
 /** The settings from outside its unit that a member gets at its next start. */
@@ -41,7 +38,7 @@ export interface NextStart {
   /** Variables from systemd, from drop-ins, and from the files that drop-ins name. */
   readonly variables: readonly Variable[]
   /** The command line that a drop-in runs in place of the unit's; undefined if there is none. */
-  readonly commandOverride: { readonly source: string; readonly argv: readonly string[] } | undefined
+  readonly commandOverride: ReturnType<typeof dropInCommand>
   /** Environment files that drop-ins require, and that do not exist. */
   readonly missingEnvFiles: readonly { readonly path: string; readonly source: string }[]
 }
@@ -74,22 +71,6 @@ export const wantedFlags = (desired: Desired, member: Member): readonly string[]
   (parseExecStart(wantedUnit(desired, member)) ?? [])
     .slice(1)
     .flatMap((arg) => /^--([^=]+)=/.exec(arg)?.[1] ?? [])
-
-/** Returns the command that drop-ins set with `ExecStart=`, and its source; undefined if they set none. */
-const dropInCommand = ({ given }: EnvironmentFact): NextStart['commandOverride'] => {
-  const rows = given.filter(({ kind }) => kind === 'start')
-  const text = rows
-    .map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
-    .join('\n')
-  const argv = parseExecStart(`[Service]\n${text}\n`)
-  const first = rows.findLast(({ text: line }, index) => line !== '' && !isContinuation(rows, index))
-  return argv === undefined || first === undefined
-    ? undefined
-    : { source: `${first.file}, line ${first.line}`, argv }
-}
-
-const isContinuation = (rows: readonly { readonly text: string }[], index: number): boolean =>
-  rows[index - 1]?.text.endsWith('\\') ?? false
 
 /**
  * Reports settings that would keep etcd from starting, or from running as requested. Inherited ones are
@@ -133,15 +114,8 @@ export const flagValueFindings = (
 }
 
 /** Reports a member whose next start would use `force-new-cluster`, as left over from a repair. */
-export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
-  const start = host.adopted ? undefined : nextStartOf(desired, host)
-  // A drop-in may start another command than the unit.
-  return forceFlagFindingsIn(
-    start?.commandOverride
-      ? resolveSettings({ ...start, argv: start.commandOverride.argv })
-      : unitSettings(host),
-  )
-}
+export const forceFlagFindings = (host: HostObserved): readonly HostFinding[] =>
+  forceFlagFindingsIn(installationOn(host).nextStart)
 
 const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFinding[] => {
   const { value = '', source } = settings?.get('force-new-cluster') ?? {}
@@ -156,8 +130,8 @@ const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFindi
 export const settingsCheck: HostCheck = {
   name: 'settings of the next start',
   blocks: ['start'],
-  find: ({ desired, host }) => [
-    ...forceFlagFindings(desired, host),
+  find: ({ host }) => [
+    ...forceFlagFindings(host),
     ...missingFileFindings({ missingEnvFiles: missingEnvironmentFiles(host.environment?.given ?? []) }),
   ],
 }

@@ -93,16 +93,13 @@ const isMemberHost = (observed: Observed, member: Member): boolean => {
 
 /** A unit that was damaged by hand counts as having the directories of `layout`, to which it is repaired. */
 const directoriesInUse = (layout: Layout, host: HostObserved): Pick<Layout, 'binDir' | 'caDir'> => {
-  if (host.adopted)
+  const { foreignBinary, unitText } = installationOn(host)
+  if (foreignBinary)
     return {
-      binDir: parentOf(host.adopted.program.path),
+      binDir: parentOf(foreignBinary.path),
       caDir: parentOf(host.files.serverCertificate?.path ?? ''),
     }
-  const {
-    binDir = layout.binDir,
-    caDir = layout.caDir,
-    hasOurTlsPaths,
-  } = inputsFromUnit(installationOn(host).unitText)
+  const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths } = inputsFromUnit(unitText)
   return { binDir, caDir: hasOurTlsPaths ? caDir : layout.caDir }
 }
 

@@ -3,6 +3,7 @@
  * such files. The rule is checked on the planned stages, so it holds whichever planner made them.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -86,7 +87,7 @@ const writesOfRejoin = ({ target, observed, now }: PlannedFor, member: Member): 
 const conflictsOn = (planned: PlannedFor, member: Member, stages: readonly Stage[]): readonly Conflict[] => {
   const { target, observed } = planned
   // Another tool's layout gets our files only in our own directories. members/copy-model.ts checks its joins.
-  if (target.layout.adopted) return []
+  if (!policyOf(target.layout).setsDirectories) return []
   const rejoins = membersIn(stages, 'force').some((survivor) => survivor !== member.name)
   const writes = new Set(rejoins ? writesOfRejoin(planned, member) : plannedWrites(stages, member))
   if (writes.size === 0) return []

@@ -2,6 +2,7 @@
 
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { bareHost, isIpAddress, type Member, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -17,10 +18,8 @@ import { whyAllPeersReject } from '../../pki/verify.js'
 import { isNameRejected } from '../certificates/common-name.js'
 import { type HostFinding, type ManualFinding, when } from '../findings.js'
 import { aboutMembers, DEPLOY_FIRST_ADVICE, type Finding } from '../plan.js'
-import { nextStartFlags } from '../state/added-tls.js'
-import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { installationOn, peerCaOn } from '../state/installation.js'
+import { installationOn, nextStartFlags, peerCaOn } from '../state/installation.js'
 
 /**
  * Checks whether a member's certificate files already cut it off from the cluster. Replacing them is then
@@ -80,7 +79,7 @@ export const requiredPeerUsages = (
   host: HostObserved,
   hosts: readonly HostObserved[],
 ): readonly ExtendedUsage[] => {
-  if (!isAdopted(host)) return MEMBER_USAGES
+  if (policyOn(host).setsCertificate) return MEMBER_USAGES
   const peers = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData)
   const isVerified = peers.length > 0 && peers.every((peer) => peerCaOn(peer) !== '')
   const flags = nextStartFlags(host)
@@ -93,7 +92,7 @@ export const coversAddress = ({ x509 }: CertificateFacts, address: string): bool
 /** False for an adopted member, whose peers may dial a name that is only in the member list. */
 const coversNoOwnAddress = (host: HostObserved, certificate: CertificateFacts): boolean => {
   // `names` marks a certificate that an earlier step has yet to issue, whose text is only a placeholder.
-  if (isAdopted(host) || 'names' in (host.files.peerCertificate ?? {})) return false
+  if (!policyOn(host).setsAddresses || 'names' in (host.files.peerCertificate ?? {})) return false
   const urls = serviceSettings(host)?.urls(
     'initial-advertise-peer-urls',
     'listen-peer-urls',

@@ -5,11 +5,13 @@
  */
 import { inSequence, shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf } from '../../cluster/paths.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
 import { firstSystemdWith, splitSetting } from '../../etcd/unit/service-settings.js'
 import { type HostFinding, when } from '../findings.js'
+import { installationOn } from '../state/installation.js'
 import type { HostCheck, HostTask, WorkOnHost } from './space.js'
 
 interface RequiredBinary {
@@ -37,7 +39,7 @@ const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }: Wor
   if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data')) return true
   // sh/inspect/sync-times.sh measures fsync as that user. The measurement is optional unless a limit is set.
   if (tasks.has('bootstrap') && maxFsyncMs !== undefined) return true
-  if (layout.adopted) return false
+  if (!policyOf(layout).setsDirectories) return false
   // sh/install/directories.sh runs as that user in data directories that were taken over from another tool
   // (`inheritsDirectories`), if non-root users can write to their parents (`exposedParents`).
   const isDataExposed = (host.exposedParents ?? []).some(({ of: dir }) => dir === 'data' || dir === 'wal')
@@ -120,10 +122,12 @@ const missingEtcdctlFinding = (etcdPath: string): HostFinding => ({
 const etcdctlCheck: HostCheck = {
   name: 'etcdctl for an adopted member',
   blocks: ['restart', 'restore'],
-  find: ({ host: { adopted, process, binaries }, tasks }) =>
-    adopted && !binaries.etcdctl && (tasks.has('restore') || process)
-      ? [missingEtcdctlFinding(adopted.program.path)]
-      : [],
+  find: ({ host, tasks }) => {
+    const { foreignBinary } = installationOn(host)
+    return foreignBinary && !host.binaries.etcdctl && (tasks.has('restore') || host.process)
+      ? [missingEtcdctlFinding(foreignBinary.path)]
+      : []
+  },
 }
 
 /** The lines of this action's unit that need a minimum version of systemd. */

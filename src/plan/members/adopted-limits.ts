@@ -3,12 +3,13 @@
  * the run has recognized it and read its files. `layout: own` migrates it to etcd-deploy's unit and paths.
  */
 import { shell } from '../../advised-command.js'
-import { type Desired, isInputSet, layoutOf } from '../../cluster/desired.js'
-import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
+import { type Desired, isInputSet, layoutOf, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { hasPeerAddress, hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/paths.js'
 import { atAddressIn, serviceSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny, blocked } from '../blocked.js'
+import { surplusMemberFinding } from '../checks/surplus-members.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/choose-cluster.js'
 import { inputsImplyLayoutMigration } from '../locate/search.js'
@@ -18,6 +19,7 @@ import { type CurrentMember, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { layoutOn } from '../state/installation.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
+import type { Survivors } from '../state/survivors.js'
 
 const MIGRATE_FIRST_TEXT =
   'deploy with the old address and ports and with layout set to own, then change them'
@@ -135,3 +137,19 @@ export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Pl
   ]
   return blockedIfAny(ADOPTED_LAYOUT_SUMMARY, findings)
 }
+
+/** Without `prune`, reports adopted voters that `hosts` omits, because the user may mean another cluster. */
+export const unlistedVoterFindings = (
+  desired: Desired,
+  observed: Observed,
+  { votersWithData }: Survivors,
+): readonly Finding[] =>
+  desired.prune || !observed.hosts.some(isAdopted)
+    ? []
+    : (votersWithData[0]?.members ?? [])
+        .filter(
+          (row) =>
+            !row.isLearner &&
+            !stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)),
+        )
+        .map((row) => surplusMemberFinding(desired, observed, row))

@@ -21,9 +21,9 @@ import { sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
 import type { CopiedInstallation, MemberSetup } from '../member-setup.js'
 import { aboutMembers, type Aspect, type Difference, type FileChange, type Finding } from '../plan.js'
-import { nextStartFlags } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
+import { nextStartFlags } from '../state/installation.js'
 import { findListedMember } from '../state/member-list.js'
 import {
   blankHostFindings,

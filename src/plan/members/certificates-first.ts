@@ -1,5 +1,6 @@
 /** Plans the certificate renewals, without a restart, that must precede a change of the member list. */
-import { type Desired, isAdoptedCluster, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
@@ -62,7 +63,8 @@ export const planCertificatesBeforeJoins = (
   now: Date,
 ): PlannerResult | undefined => {
   const { cluster, networks } = observed
-  if (cluster === undefined || networks === undefined || isAdoptedCluster(requested)) return undefined
+  if (cluster === undefined || networks === undefined || !clusterPolicy(requested).setsCertificate)
+    return undefined
   // This step removes no member, so it drops the two inputs that ask for removals.
   const { leaving, prune, ...inputs } = requested
   const withLeaving = { ...inputs, members: stayingAndLeavingMembers(requested) }
@@ -100,7 +102,7 @@ const planOnlyRenewals = (
 ): Plan | undefined => {
   const hosts = desired.members.map((member) => hostOf(observed, member))
   const trust = checkTrust(desired, hosts, now)
-  const noOtherWork = { rewritesUnit: false, fileFixReasons: [], toolInstallReasons: [] }
+  const noOtherWork = { unitFiles: [], fileFixReasons: [], toolInstallReasons: [] }
   const changes = desired.members
     .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
     .filter((change) => isUrgent(change) && change.findings.length === 0)

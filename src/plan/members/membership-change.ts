@@ -8,6 +8,7 @@ import {
   layoutOf,
 } from '../../cluster/desired.js'
 import { describeEndpointChange } from '../../cluster/endpoint-change.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { type Member, quorumOf, faultTolerance, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -60,7 +61,7 @@ export const hostRole = (
   if (stoppedEtcdEvidence(memberDesired, observed, member) !== undefined) return 'undetermined'
   // A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
   const isDamaged = host.damaged !== undefined
-  const hasLeftovers = (host.adopted !== undefined || isDamaged) && !host.dataDir.empty
+  const hasLeftovers = (!policyOn(host).setsDirectories || isDamaged) && !host.dataDir.empty
   // Leftover files are moved aside like the data of a removed member.
   const replacement = hasLeftovers && { replaces: removedMember(UNKNOWN_MEMBER_ID) }
   if (entry === undefined) return { member, reason: 'it is not a member yet', ...replacement }

@@ -4,6 +4,7 @@
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
@@ -53,8 +54,8 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Me
   const to: Directories = { data: desired.layout.dataDir, wal: walDirFlag(desired.layout) }
   const candidates = desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
-    // A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
-    const from = layoutOf(desired, member).adopted ? undefined : currentDirectories(host)
+    // The refusal for a member whose directories cannot move advises `layout: own`.
+    const from = policyOf(layoutOf(desired, member)).setsDirectories ? currentDirectories(host) : undefined
     if (from === undefined || findListedMember(cluster, member.peerUrl) === undefined) return []
     const moves = movesBetween(from, to)
     const isLeftStopped =

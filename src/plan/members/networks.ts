@@ -14,15 +14,14 @@ import {
 import {
   type Desired,
   type EtcdFlag,
-  isAdoptedCluster,
-  layoutOf,
   stayingAndLeavingMembers,
   withMembersReplaced,
 } from '../../cluster/desired.js'
+import { clusterPolicy, policyAfter } from '../../cluster/layout-policy.js'
 import { isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
-import { staysInForeignLayout, type HostObserved } from '../../cluster/observed-host.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { memberFlags } from '../../etcd/flags/flags.js'
+import { unitFlags } from '../../etcd/flags/flags.js'
 import { socketsOf, isEveryAddress } from '../../etcd/settings/in-force.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
 import { hasAddressesOf } from '../../etcd/unit/read-unit.js'
@@ -33,10 +32,9 @@ import { unbindableFindings } from '../checks/addresses.js'
 import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
-import { nextStartFlags } from '../state/added-tls.js'
-import { canMigrateLayout, isAdopted } from '../state/adopted.js'
+import { canMigrateLayout } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { installationOn } from '../state/installation.js'
+import { installationOn, nextStartFlags } from '../state/installation.js'
 import { isInPeerCertificate } from './new-address.js'
 
 const routesFrom = ({ networks }: Observed, { name }: Member) =>
@@ -73,20 +71,19 @@ const getsNewAddresses = (member: Member, host: HostObserved): boolean =>
  * Call `withRetainedSourceAddresses` first.
  */
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
-  const staysAdopted = (member: Member): boolean => staysInForeignLayout(desired, hostOf(observed, member))
-  const inOurLayout = desired.members.filter((member) => !staysAdopted(member))
+  const keepsAddresses = (member: Member): boolean =>
+    !policyAfter(desired, hostOf(observed, member)).setsAddresses
+  const inOurLayout = desired.members.filter((member) => !keepsAddresses(member))
   const changing = inOurLayout.filter((member) => getsNewAddresses(member, hostOf(observed, member)))
   const findingsFor = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
     members.flatMap((member) => withSubject(aboutMembers(member.name), find(member)))
   const hostFindings = [
     ...unresolvedNameFindings(desired, observed),
-    ...findingsFor(desired.members.filter(staysAdopted), (member) =>
+    ...findingsFor(desired.members.filter(keepsAddresses), (member) =>
       adoptedAddressFindings(member, hostOf(observed, member)),
     ),
     ...findingsFor(inOurLayout, (member) => localListenerFindings(desired, member)),
-    ...findingsFor(desired.members, (member) =>
-      bindFindings(desired, member, hostOf(observed, member), staysAdopted(member)),
-    ),
+    ...findingsFor(desired.members, (member) => bindFindings(desired, member, hostOf(observed, member))),
     ...findingsFor(changing, (member) => listenFindings(member, hostOf(observed, member))),
   ]
   if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined) return hostFindings
@@ -95,11 +92,9 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
   const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to))
   return [
     ...reachabilityFindings(desired.members, { ...observed, links }),
-    ...(isAdoptedCluster(desired)
-      ? []
-      : findingsFor(inOurLayout, (member) =>
-          sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }),
-        )),
+    ...findingsFor(clusterPolicy(desired).setsCertificate ? inOurLayout : [], (member) =>
+      sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }),
+    ),
   ]
 }
 
@@ -107,23 +102,17 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
  * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses.
  * Containers are never changed, and `planSetup` checks the empty hosts that join an adopted cluster.
  */
-const bindFindings = (
-  desired: Desired,
-  member: Member,
-  host: HostObserved,
-  staysAdopted: boolean,
-): readonly HostFinding[] => {
+const bindFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
   if (host.addresses === undefined || host.container !== undefined) return []
   const startsAnew = desired.operation === 'restore' || !host.hasMemberData
-  if (staysAdopted && isAdopted(host)) {
+  if (!policyAfter(desired, host).setsAddresses) {
     const next = 'correct that with the tool that set it up, or give the host that address'
     return startsAnew
       ? unbindableFindings(member, host, nextStartFlags(host)).map((one) => ({ ...one, next }))
       : []
   }
-  const getsAdoptedLayout = layoutOf(desired, member).adopted !== undefined
-  if (getsAdoptedLayout || !(startsAnew || getsNewAddresses(member, host))) return []
-  return unbindableFindings(member, host, memberFlags(desired, member))
+  if (!(startsAnew || getsNewAddresses(member, host))) return []
+  return unbindableFindings(member, host, unitFlags(desired, member) ?? [])
 }
 
 const listenFindings = (member: Member, { addresses = [] }: HostObserved): readonly HostFinding[] =>
@@ -139,8 +128,8 @@ const listenFindings = (member: Member, { addresses = [] }: HostObserved): reado
  */
 const localListenerFindings = (desired: Desired, member: Member): readonly HostFinding[] => {
   const { localHttpListener, clientPort } = desired.etcd
-  if (!localHttpListener || layoutOf(desired, member).adopted) return []
-  const conflict = socketsOf(memberFlags(desired, member), 'listen-client-urls').find(
+  if (!localHttpListener) return []
+  const conflict = socketsOf(unitFlags(desired, member) ?? [], 'listen-client-urls').find(
     ({ address, port }) => port === clientPort && (isEveryAddress(address) || address === 'localhost'),
   )
   return when(conflict !== undefined, {
@@ -220,6 +209,7 @@ export const joinSourceFindings = (
   existing: readonly Member[],
   joining: readonly Member[],
 ): readonly Finding[] => {
+  const { setsAllFlags, setsCertificate } = clusterPolicy(desired)
   const tlsJoiners = joining.filter(({ peerUrl }) => !isPlainUrl(peerUrl))
   const checkExisting = (member: Member): readonly HostFinding[] => {
     const host = hostOf(observed, member)
@@ -227,12 +217,12 @@ export const joinSourceFindings = (
     const route = rejectedRoute(observed, member, names, tlsJoiners)
     // In an adopted cluster, new members get the settings of the old ones.
     const settings = serviceSettings(host)
-    const checksSource = isAdoptedCluster(desired)
-      ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
-      : !skipsSourceCheck(desired.etcd.args)
+    const checksSource = setsAllFlags
+      ? !skipsSourceCheck(desired.etcd.args)
+      : Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
     if (route === undefined || names.length === 0 || !checksSource) return []
     const finding = { kind: 'source-address-not-in-certificate' as const, problem: describeRejection(route) }
-    if (isAdoptedCluster(desired))
+    if (!setsCertificate)
       return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
     const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining)
     return [
@@ -249,7 +239,7 @@ export const joinSourceFindings = (
   }
   return [
     ...existing.flatMap((member) => withSubject(aboutMembers(member.name), checkExisting(member))),
-    ...(isAdoptedCluster(desired) ? [] : joining).flatMap((member) =>
+    ...(setsCertificate ? joining : []).flatMap((member) =>
       withSubject(aboutMembers(member.name), sourceAddressFindings(desired, observed, member, existing)),
     ),
   ]
@@ -274,6 +264,6 @@ const adoptedAddressFindings = (member: Member, host: HostObserved): readonly Ho
   return when(clauses.length > 0, {
     kind: 'adopted-addresses-differ',
     problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-    next: `write listen= and peer= as it runs now${host.adopted && canMigrateLayout(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+    next: `write listen= and peer= as it runs now${canMigrateLayout(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
   })
 }

@@ -1,8 +1,14 @@
 /** Checks and plans the step that adds, replaces and removes members, so that the list matches `hosts`. */
 import { shell } from '../../advised-command.js'
-import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
+import {
+  type Desired,
+  desiredFor,
+  type EtcdFlag,
+  layoutOf,
+  withIndividualLayouts,
+} from '../../cluster/desired.js'
+import { policyAfter, policyOf } from '../../cluster/layout-policy.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
-import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import { type Observed, hasDowngradeMarker } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
@@ -79,7 +85,7 @@ export const memberChangeFindings = (
     ...findings,
     ...quorumFindings(observed, { joining, leaving }),
     ...staying.flatMap((member) => stayingMemberFindings(desiredFor(desired, member), observed, member)),
-    ...(newMembers.some((member) => !layoutOf(desired, member).adopted)
+    ...(newMembers.some((member) => policyOf(layoutOf(desired, member)).setsCa)
       ? existing.flatMap((member) =>
           trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)),
         )
@@ -261,10 +267,7 @@ export const planMembers = (
     setup ? [[member.name, setup.layout] as const] : [],
   )
   // New members of an adopted cluster (one that another tool installed) each have their own paths.
-  const desired =
-    layouts.length === 0
-      ? target
-      : { ...target, adoptedLayouts: { ...target.adoptedLayouts, ...Object.fromEntries(layouts) } }
+  const desired = withIndividualLayouts(target, layouts)
   const findings = [
     ...memberChangeFindings(desired, observed, {
       ...change,
@@ -290,7 +293,7 @@ export const planMembers = (
     ),
     ...staying
       .map((member) => hostOf(observed, member))
-      .flatMap((host) => riskWarnings(desired, host, staysInForeignLayout(desired, host))),
+      .flatMap((host) => riskWarnings(desired, host, !policyAfter(desired, host).setsAllFlags)),
   ]
   const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map((member) => ({
     member,

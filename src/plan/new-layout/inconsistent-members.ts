@@ -7,15 +7,16 @@ import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { installationOn } from '../state/installation.js'
 
 /** Reports adopted members without a common service name or client port. No input can describe that. */
 export const inconsistentMemberFindings = ({ members }: Desired, observed: Observed): readonly Finding[] => {
   const foreign = members.flatMap((member) => {
     const host = hostOf(observed, member)
-    const { adopted } = host
+    const { foundLayout } = installationOn(host)
     const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? []
-    if (adopted === undefined || managerOf(host) === 'etcd-deploy' || urls.length === 0) return []
-    return { name: member.name, unit: unitName(adopted.layout), ports: [...new Set(urls.map(portOf))] }
+    if (foundLayout === undefined || managerOf(host) === 'etcd-deploy' || urls.length === 0) return []
+    return { name: member.name, unit: unitName(foundLayout), ports: [...new Set(urls.map(portOf))] }
   })
   const areAlike = foreign.every((one) =>
     foreign.every(({ unit, ports }) => unit === one.unit && ports.some((port) => one.ports.includes(port))),

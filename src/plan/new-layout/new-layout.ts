@@ -123,8 +123,8 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
     }),
     ...clusterSummary(clusterId, `restart ${count(changes.length, 'member')} in a new layout, one at a time`),
     quorum: quorumCheck.quorum,
-    units: changes.map(({ member, unit }) => ({ member: member.name, text: unit })),
-    files: changes.map(({ host, unit }) => unitChange(target, host, unit)),
+    units: changes.map(({ unit }) => unit),
+    files: changes.flatMap(({ unitFiles }) => unitFiles),
     notes: [...new Set(changes.flatMap(({ notes }) => notes))],
     warnings: changes.flatMap(({ warnings }) => warnings),
   }
@@ -172,8 +172,9 @@ const planLayoutChange = (
       ...checkHost({ desired: target, observed, host: withServiceUser(destination), tasks }),
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
-    unit,
-    rewritesUnit: true,
+    unit: { member: member.name, text: unit },
+    unitIfHeldBack: { member: member.name, text: host.service.unit?.text ?? '' },
+    unitFiles: [unitChange(target, host, unit)],
     notes: when(!keepsTlsFiles(target, host), describeCertificates(target)),
     warnings: oldUnitWarnings(host, target.layout, unit),
   }

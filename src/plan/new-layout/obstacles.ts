@@ -5,11 +5,11 @@
  */
 import { shell } from '../../advised-command.js'
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
-import type { Desired } from '../../cluster/desired.js'
+import type { Desired, Layout } from '../../cluster/desired.js'
 import { hasPeerAddress, withScheme, hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { tlsFilePaths, walDirFlag, peerCaPath } from '../../cluster/paths.js'
+import { caFilePaths, tlsFilePaths, walDirFlag } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
 import { hasClientCertAuth, servesWithAutoTls } from '../../etcd/settings/tls.js'
 import { sameCaBundle } from '../../pki/trust.js'
@@ -19,11 +19,10 @@ import { type HostFinding, when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type RunRemedy } from '../plan.js'
-import { nextStartFlags } from '../state/added-tls.js'
-import { canMigrateLayout, type AdoptedMember, isAdopted, nextStartOfAdopted } from '../state/adopted.js'
+import { canMigrateLayout, type AdoptedMember, nextStartOfAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { installationOn } from '../state/installation.js'
+import { installationOn, layoutOn, nextStartFlags } from '../state/installation.js'
 import { findListedMember } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, mayHoldSecret } from '../state/present-members.js'
@@ -85,8 +84,7 @@ const lacksOnlyTls = (
       !(hasPeerUrl(entry, peerUrl) && entry.clientUrls.includes(clientUrl)),
   )
 
-const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
-  [tlsFilePaths(layout).ca, peerCaPath(layout)].includes('')
+const lacksCaFile = (layout: Layout): boolean => caFilePaths(layout).includes('')
 
 const membershipObstacles = (
   desired: Desired,
@@ -105,7 +103,7 @@ const membershipObstacles = (
   const advice = { set: { layout: '' } }
   const host = hostOf(observed, member)
   // A port with plain HTTP gets a CA from `tls`.
-  if (isAdopted(host) && (isPlain ? servesWithAutoTls(nextStartFlags(host)) : lacksCaFile(host))) {
+  if (isPlain ? servesWithAutoTls(nextStartFlags(host)) : lacksCaFile(layoutOn(host, desired.layout))) {
     const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both"
     return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
   }
@@ -241,7 +239,7 @@ const trustObstacles = (
   const hasOurUnit = managerOf(host) === 'etcd-deploy'
   const isNewIssuerTooEarly = certificates.rotation !== 'finish' && hasOtherIssuer(certificates, host)
   return [
-    ...when(!trustsCaCert && !lacksCaFile(host), {
+    ...when(!trustsCaCert && !lacksCaFile(host.adopted.layout), {
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
       ...(hasOurUnit

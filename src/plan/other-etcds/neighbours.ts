@@ -1,6 +1,7 @@
 /** Tells a cluster apart from other clusters on its hosts, and avoids their directories and ports. */
 import { type Desired, stayingAndLeavingMembers, isInputSet, type Layout } from '../../cluster/desired.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { bareHost } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { adoptedBinDir, parentOf, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
@@ -168,7 +169,8 @@ export const freePathsAndPorts = (
   // Another tool's cluster may be the one that the user means. So it is avoided only if this cluster is
   // clearly a second one: it has members that another tool set up, or is new and has a custom service name.
   const isNew = hosts.every(({ service }) => service.loadState === 'not-found')
-  const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
+  const considersOtherTools =
+    hosts.some((host) => !policyOn(host).setsDirectories) || (isNew && layout.serviceName !== 'etcd')
   const otherClusters = hosts
     .flatMap((host) => otherClustersOn(desired, host))
     .filter(({ hasOurUnit }) => hasOurUnit || considersOtherTools)

@@ -1,6 +1,7 @@
 /** Keeps a member from taking the data or the ports of another service on its host, running or not. */
 import type { Desired } from '../../cluster/desired.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { hasUrlWithPort, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitName } from '../../cluster/paths.js'
@@ -16,7 +17,7 @@ import { conflictsWithMember, stoppedOtherEtcds, runningOtherEtcds } from './oth
 const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
   const { clientUrls = [], peerUrls = [] } = currentMemberOn(host) ?? {}
   return (
-    host.adopted !== undefined ||
+    !policyOn(host).setsAddresses ||
     (hasUrlWithPort(clientUrls, etcd.clientPort) && hasUrlWithPort(peerUrls, etcd.peerPort))
   )
 }

@@ -1,6 +1,7 @@
 /** Finds the unit that a member left on its host before the cluster's service was renamed. */
 import type { Layout } from '../../cluster/desired.js'
 import type { DormantEtcdFact } from '../../cluster/facts/etcds.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf, unitName } from '../../cluster/paths.js'
@@ -29,9 +30,7 @@ export const replacedUnits = (
         settings.urls('initial-advertise-peer-urls').includes(member.peerUrl))
     )
   }
-  return otherStoppedEtcds
-    .filter(
-      (unit) => !layout.adopted && unit.name !== unitName(layout) && isRetired(unit) && isReplaced(unit),
-    )
+  return (policyOf(layout).managesService ? otherStoppedEtcds : [])
+    .filter((unit) => unit.name !== unitName(layout) && isRetired(unit) && isReplaced(unit))
     .map(({ name }) => name)
 }

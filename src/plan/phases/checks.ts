@@ -4,6 +4,7 @@
  * checks `currentLayoutDesired`, which lacks the changes that wait for a migration to other units and paths.
  */
 import type { Desired } from '../../cluster/desired.js'
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { Observed } from '../../cluster/observed.js'
 import { planContainers, refusalOfIncompleteAdopted } from '../adopted/unmanaged.js'
 import { blockedIfAny, refusalOfDivergence } from '../blocked.js'
@@ -83,7 +84,7 @@ export const withPeerNamesChecked = (
   cnChangeStep: CnChangeStep | undefined,
 ): PlanWithTarget => {
   if (runDesired.operation !== 'deploy' || step.plan.kind === 'blocked') return step
-  const precedesMigration = runDesired.migrateLayout && step.target.adoptedLayouts
+  const precedesMigration = runDesired.migrateLayout && !clusterPolicy(step.target).setsCertificate
   const findings = [
     ...peerNameFindings(runDesired, observed),
     ...(precedesMigration ? peerNameFindings(step.target, observed) : []),

@@ -6,6 +6,7 @@
 import { alternateBindAddress } from '../../cluster/addresses.js'
 import { type Desired, isInputSet, RETAINED_INPUTS, type RetainedInput } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { walDirFlag } from '../../cluster/paths.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'
@@ -13,9 +14,8 @@ import { urlsInEffect } from '../../etcd/settings/tls.js'
 import { isUp } from '../checks/surplus-members.js'
 import { withRetainedSourceAddresses } from '../members/networks.js'
 import { withOldAddresses } from '../members/new-address.js'
-import { nextStartFlags } from '../state/added-tls.js'
-import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
+import { installationOn, nextStartFlags } from '../state/installation.js'
 import { findListedMember } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { presentMembers } from '../state/present-members.js'
@@ -158,19 +158,22 @@ export const targetFor = (
  * etcd-deploy's unit. Its old paths are then known only from its process, so its files cannot be rewritten.
  */
 export const inCurrentLayout = (desired: Desired, { hosts }: Observed): Desired | undefined => {
-  const adopted = hosts.filter(isAdopted)
-  const [template] = adopted
+  const found = hosts.flatMap((host) => {
+    const layout = installationOn(host).foundLayout
+    return layout ? { host, layout } : []
+  })
+  const [template] = found
   if (template === undefined || hosts.some((host) => managerOf(host) === 'etcd-deploy')) return undefined
   const { inherited, clearsArgs, systemdSettings, areSystemdSettingsRetained, ...etcd } = desired.etcd
   const withRunningUrls = (members: readonly Member[]): readonly Member[] =>
     members.map((member) =>
-      withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template),
+      withCurrentListeners(member, (found.find(({ host }) => host.member === member.name) ?? template).host),
     )
   const appliesNow = (input: RetainedInput): boolean =>
     isInputSet(desired, input) && (input.startsWith('certificate-') || input === 'local-http-listener')
   return withCurrent('layout', desired, {
-    layout: template.adopted.layout,
-    adoptedLayouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
+    layout: template.layout,
+    adoptedLayouts: Object.fromEntries(found.map(({ host, layout }) => [host.member, layout])),
     unsetInputs: RETAINED_INPUTS.filter((input) => !appliesNow(input)),
     etcd: { ...etcd, args: [] },
     release: { ...desired.release, version: '' },
@@ -180,7 +183,7 @@ export const inCurrentLayout = (desired: Desired, { hosts }: Observed): Desired 
 }
 
 /** Returns a member with the schemes that `host` advertises. Other listeners come with the new layout. */
-const withCurrentListeners = (member: Member, host: AdoptedMember): Member => {
+const withCurrentListeners = (member: Member, host: HostObserved): Member => {
   const settings = nextStartFlags(host)
   const withSchemeInUse = (
     url: string,

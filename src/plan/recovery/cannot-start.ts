@@ -1,5 +1,6 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
@@ -8,7 +9,7 @@ import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { canMigrateLayout } from '../state/adopted.js'
-import { layoutOn } from '../state/installation.js'
+import { installationOn, layoutOn } from '../state/installation.js'
 import { findSurvivors } from '../state/survivors.js'
 import { stoppedMembersToMove } from './start-at-new-address.js'
 
@@ -69,14 +70,14 @@ const unwritableDataFindings = (
 
 const addressFindings = (host: HostObserved): readonly Finding[] => {
   const missing = missingAddresses(host)
-  const sourceAdvice =
-    host.adopted && !host.files.peerCertificate
-      ? ''
-      : `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`
+  const { setsAddresses } = policyOn(host)
+  const sourceAdvice = !installationOn(host).usesPeerPair
+    ? ''
+    : `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`
   const moveAdvice =
-    host.adopted && !canMigrateLayout(host)
+    !setsAddresses && !canMigrateLayout(host)
       ? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
-      : `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`
+      : `${setsAddresses ? '' : 'deploy with layout set to own, and '}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`
   return when(missing.length > 0, {
     kind: 'address-lost',
     about: aboutMembers(host.member),

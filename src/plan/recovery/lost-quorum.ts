@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import type { Desired, MemberLayouts } from '../../cluster/desired.js'
 import type { Observed, OfflineData } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
@@ -15,7 +15,7 @@ const DOCS = 'docs/lost-quorum.md'
  * a quorum, or if it may still return.
  */
 export const recoveryOptions = (
-  desired: Pick<Desired, 'members' | 'leaving' | 'layout' | 'adoptedLayouts'>,
+  desired: Pick<Desired, 'members' | 'leaving'> & MemberLayouts,
   observed: Observed,
 ): readonly Finding[] => {
   const survivors = survivorsOfLostQuorum(desired, observed)

@@ -1,5 +1,6 @@
 /** Restores a lost quorum by starting a stopped member whose address has changed. */
 import type { Desired } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isAtAddressesOf, unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
@@ -33,7 +34,8 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
   return desired.members.flatMap((member) => {
     const offlineData = votersWithData.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
-    const settings = host.process === undefined && !host.adopted ? unitSettings(host) : undefined
+    const settings =
+      host.process === undefined && policyOn(host).setsAddresses ? unitSettings(host) : undefined
     if (offlineData === undefined || settings === undefined || isAtAddressesOf(settings, member)) return []
     const { memberId: id } = offlineData.of
     // The newest data has the best member list.
@@ -74,6 +76,6 @@ export const planStartAtNewAddress = (
     stages: planStages({ ...NO_WORK, desired, observed, changes: [change], skipsVerify: true }),
     summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
     notes: [...notes, ...change.notes],
-    units: [{ member: member.name, text: change.unit }],
+    units: [change.unit],
   }
 }

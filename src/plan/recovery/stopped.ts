@@ -1,7 +1,8 @@
 /** Decides whether stopped members can safely be started before any other work, and plans their start. */
 import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { type Member, hasPeerAddress } from '../../cluster/member.js'
+import { policyOn } from '../../cluster/layout-policy.js'
+import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { toolPath, unitName } from '../../cluster/paths.js'
@@ -12,8 +13,8 @@ import { authenticationFindings } from '../checks/authentication.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
 import { memberIdentityFindings, foreignDataFindings } from '../checks/identity.js'
 import { hasUnusableCertificate } from '../checks/links.js'
-import { surplusMemberFinding } from '../checks/surplus-members.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
+import { unlistedVoterFindings } from '../members/adopted-limits.js'
 import { unverifiedMemberFindings } from '../members/adopted.js'
 import { membershipChange } from '../members/membership-change.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
@@ -41,9 +42,9 @@ export const startFindings = (
   if (blockers.length > 0) return blockers
   const release = planReleaseForStart(requested, observed, member)
   return [
-    ...(host.adopted
-      ? incompleteDataFindings(desired, host)
-      : memberIdentityFindings(desired, member, host, /* isListKnown */ true)),
+    ...(policyOn(host).setsDirectories
+      ? memberIdentityFindings(desired, member, host, /* isListKnown */ true)
+      : incompleteDataFindings(desired, host)),
     ...(release?.findings ?? []),
     ...checkHost({
       desired,
@@ -64,22 +65,6 @@ const incompleteDataFindings = (
     problem: `holds no member data in ${layout.dataDir}`,
     next: 'bring its disk back (is it mounted?)',
   })
-
-/** Without `prune`, reports adopted voters that `hosts` omits, because the user may mean another cluster. */
-const unlistedVoterFindings = (
-  desired: Desired,
-  observed: Observed,
-  { votersWithData }: Survivors,
-): readonly Finding[] =>
-  desired.prune || !observed.hosts.some(({ adopted }) => adopted)
-    ? []
-    : (votersWithData[0]?.members ?? [])
-        .filter(
-          (row) =>
-            !row.isLearner &&
-            !stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)),
-        )
-        .map((row) => surplusMemberFinding(desired, observed, row))
 
 const missingUnitOrBinaryFindings = (
   { layout }: Desired,
@@ -318,7 +303,7 @@ const decideStartWithoutRestart = (
     const isVoter = findListedMember(cluster, member.peerUrl)?.isLearner === false
     return (
       (isBlocked ||
-        (host.adopted && host.service.activeState === 'inactive') ||
+        (!policyOn(host).managesService && host.service.activeState === 'inactive') ||
         whyNeedsOtherRelease(desired, observed, host)) &&
       isVoter &&
       isStopped(host) &&

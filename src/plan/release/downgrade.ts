@@ -4,10 +4,10 @@
  * file was enabled by a person, and is never cancelled.
  */
 import { shell } from '../../advised-command.js'
-import { type Desired, desiredFor } from '../../cluster/desired.js'
+import type { Desired } from '../../cluster/desired.js'
 import { type ClusterObserved, hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
-import { memberFlags } from '../../etcd/flags/flags.js'
+import { unitFlags } from '../../etcd/flags/flags.js'
 import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
 import { isRemovedFlag, translateFlag } from '../../etcd/releases/upgrade-flags.js'
 import { redactValue } from '../../etcd/settings/redact.js'
@@ -80,8 +80,8 @@ export const untranslatedFlagFindings = (
   desired: Desired,
   changes: readonly MemberChange[],
 ): readonly Finding[] =>
-  changes.flatMap(({ member, adoptedDropIn, version }) =>
-    (adoptedDropIn ? [] : memberFlags(desiredFor(desired, member), member))
+  changes.flatMap(({ member, version }) =>
+    (unitFlags(desired, member) ?? [])
       .filter((flag) => isTooNew(desired.release.version, flag))
       .map(({ name, value }) => ({
         kind: 'flag-unknown-to-release',

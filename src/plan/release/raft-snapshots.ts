@@ -198,7 +198,7 @@ export const limitChangesUntilRaftSnapshots = (
   return {
     ...unlimited,
     changes: changes.map((change) =>
-      change.down ? change : { ...change, restartCauses: new Map(), rewritesUnit: false },
+      change.down ? change : { ...change, restartCauses: new Map(), unitFiles: [] },
     ),
     notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
   }

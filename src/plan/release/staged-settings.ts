@@ -11,6 +11,7 @@ import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.
 import { currentFlags } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
 import { membersIn, type RestartCause, type Stage } from '../stage.js'
+import { installationOn } from '../state/installation.js'
 
 /** Returns the members that a rolling restart (the stage `roll`) restarts for this cause. */
 export const membersRestartedFor = (stages: readonly Stage[], cause: RestartCause): readonly string[] =>
@@ -60,10 +61,7 @@ export const historiesOfUpdatedMembers = (
   return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
     if (state === 'staged') return notReached.length > 0
     const isUpToDate = !next.includes(member) && !later.includes(member)
-    // Without our drop-in, a member that another tool installed has only the settings that it came with.
-    const isUntouched = hosts.some(
-      (host) => host.member === member && host.adopted && !host.adopted.override.unitText,
-    )
+    const isUntouched = hosts.some((host) => host.member === member && installationOn(host).isUntouched)
     // If the journal does not show whether a member's settings are staged, their age decides: a rollout has
     // given it newer settings than a member that is still waiting.
     const wasChangedLater = notReached.some((other) => (other.upgradedAgoMs ?? Infinity) > settingsAgeMs)

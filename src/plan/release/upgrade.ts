@@ -5,7 +5,7 @@ import { sameMembers } from '../../cluster/status/raft-members.js'
 import type { TargetState, Target } from '../../cluster/target.js'
 import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
-import { memberFlags } from '../../etcd/flags/flags.js'
+import { memberFlags, unitFlags } from '../../etcd/flags/flags.js'
 import {
   checkUpgrade,
   type UpgradeCheck,
@@ -29,7 +29,7 @@ export const checkRelease = (
   changes: readonly MemberChange[],
   later: readonly TargetState[],
 ) => {
-  const [first] = desired.members
+  const first = desired.members.find((member) => unitFlags(desired, member))
   return checkUpgrade({
     from: changes.map(({ member, version, keepsVersion }) => ({
       ...cluster?.statuses?.find((status) => status.member === member.name),
@@ -40,8 +40,7 @@ export const checkRelease = (
     facts: upgrade,
     allowDowngrade: desired.allowDowngrade,
     to: desired.release.version,
-    flags:
-      first === undefined || later.length > 0 || desired.layout.adopted ? [] : memberFlags(desired, first),
+    flags: first === undefined || later.length > 0 ? [] : memberFlags(desired, first),
   })
 }
 

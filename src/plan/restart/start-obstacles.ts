@@ -90,7 +90,7 @@ const binaryFindings = (observed: Observed, host: HostObserved): readonly HostFi
   const problem = whyStartIsUnsafe(observed, host)
   if (problem !== undefined) return [{ kind: 'program-changed', problem, next: FIX_NEXT_START }]
   // Another tool's binary may be a script that reports no version.
-  return when(!host.adopted && host.binaries.etcd?.version === '', {
+  return when(!installationOn(host).foreignBinary && host.binaries.etcd?.version === '', {
     kind: 'program-broken',
     problem: 'its etcd binary does not run any more',
     next: 'run deploy with version, which installs it again',

@@ -1,6 +1,7 @@
 /** Checks how restoring a whole cluster changes etcd's authentication. */
 import type { AuthState, DigestsByName } from '../../cluster/auth/access.js'
 import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys/keys.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { isPlainUrl } from '../../cluster/member.js'
 import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
 import { commonNameOf } from '../../etcd/common-name.js'
@@ -74,8 +75,10 @@ const mayAcceptMemberCertificates = (
   desired.members.some((member) => {
     const host = hostOf(observed, member)
     if (isPlainUrl(member.clientUrl) || !installationOn(host).acceptsCertificateLogin) return false
-    // In etcd-deploy's layout, the restore replaces a certificate that has another subject.
-    const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
+    // If the inputs decide the subject, the restore replaces a certificate that has another one.
+    const retained = policyOn(host).setsCertificate
+      ? []
+      : [host.files.serverCertificate, host.files.peerCertificate]
     const names = [
       ...retained.map((file) => commonNameOf(file?.text ?? '')),
       commonNameIn(desired.certificates.subject),
@@ -93,7 +96,7 @@ export const lockedOutFindings = (
   refusal: AuthenticationRefusal | undefined,
 ): readonly Finding[] => {
   const { etcdUser } = situation.desired
-  const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted)
+  const setsSubject = situation.observed.hosts.every((host) => policyOn(host).setsCertificate)
   const isRefused =
     etcdUser === undefined ? !mayAcceptMemberCertificates(situation, users) : refusal !== undefined
   const why = refusal
@@ -103,6 +106,6 @@ export const lockedOutFindings = (
     kind: 'authentication',
     about: ABOUT_CLUSTER,
     problem: `authentication is on in the snapshot, and ${why}; the restored cluster could not be checked`,
-    next: `set etcd-user and etcd-password to a user with the role root, with the password that it had when the snapshot was taken${isOurs ? '; or omit both, and set certificate-subject: CN=root' : ''}`,
+    next: `set etcd-user and etcd-password to a user with the role root, with the password that it had when the snapshot was taken${setsSubject ? '; or omit both, and set certificate-subject: CN=root' : ''}`,
   })
 }

@@ -1,5 +1,6 @@
 /** A restore starts all members at once, so `--peer-cert-allowed-cn` can change with their certificates. */
 import type { Desired } from '../../cluster/desired.js'
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { Observed } from '../../cluster/observed.js'
 import { admitsName, ALLOWED_CN, allowedCnValue, commonNameIn } from '../../etcd/settings/peer-names.js'
 import { quoteArgument } from '../../etcd/unit/parse-unit.js'
@@ -13,13 +14,13 @@ import type { RestoredHost } from './hosts.js'
  * because a restore often lacks the `etcd-args` that the unit was written with.
  */
 export const withPeerNamesAllowed = (
-  { certificates, adoptedLayouts }: Desired,
+  desired: Desired,
   hosts: readonly RestoredHost[],
 ): readonly RestoredHost[] => {
-  if (adoptedLayouts) return hosts
+  if (!clusterPolicy(desired).setsAllFlags) return hosts
   const names = hosts.map(({ host, differences }) =>
     differences.some(({ aspect }) => aspect === 'certificate')
-      ? commonNameIn(certificates.subject)
+      ? commonNameIn(desired.certificates.subject)
       : (peerNameOn(host) ?? ''),
   )
   const flag = (value: string): string => quoteArgument(`--${ALLOWED_CN}=${value}`)
@@ -38,6 +39,6 @@ export const withPeerNamesAllowed = (
 
 /** Checks the names in the units that `withPeerNamesAllowed` may rewrite. */
 export const restoredPeerNameFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
-  desired.adoptedLayouts
-    ? []
-    : [...peerNameFindings(desired, observed), ...multipleCnFindings(desired, desired)]
+  clusterPolicy(desired).setsAllFlags
+    ? [...peerNameFindings(desired, observed), ...multipleCnFindings(desired, desired)]
+    : []

@@ -57,10 +57,10 @@ export const correct: StageDefinition<'correct'> = {
   plan: ({ changes }) =>
     changes
       .filter((change) => change.fileFixReasons.length > 0)
-      .map(({ member, fileFixReasons, rewritesUnit, restartCauses }) => ({
+      .map(({ member, fileFixReasons, unitFiles, restartCauses }) => ({
         member: member.name,
         reason: fileFixReasons.join('; '),
-        ...(rewritesUnit && !restartCauses.has('unit') && { unit: true }),
+        ...(unitFiles.length > 0 && !restartCauses.has('unit') && { unit: true }),
       })),
 }
 

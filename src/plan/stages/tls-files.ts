@@ -1,5 +1,5 @@
-import { adoptedTlsDir } from '../../cluster/paths.js'
-import { firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
+import { parentOf } from '../../cluster/paths.js'
+import { addedTlsFiles, firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
 import type { StageDefinition } from './definition.js'
 
 declare module '../stage.js' {
@@ -19,7 +19,7 @@ export const tlsFiles: StageDefinition<'tls-files'> = {
     changes.flatMap(({ member, host }) => {
       if (desired.tlsStep !== 'listen' || !needsTlsFiles(host)) return []
       const { dns, ips } = firstCertificateRequest(desired, member, host).sans
-      const directory = adoptedTlsDir(host.adopted.layout.serviceName)
+      const directory = parentOf(addedTlsFiles(host).ca)
       return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` }
     }),
 }

@@ -18,11 +18,8 @@ import {
 import { foreignSettings, isOurOverrideFile, type TextFile } from '../../etcd/unit/foreign-start.js'
 import { type CertificateRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { when } from '../findings.js'
-import { type AdoptedMember, startConfigOf, nextStartOfAdopted, isAdopted } from './adopted.js'
-
-/** Returns the settings of an adopted member's next start, with this action's drop-in. */
-export const nextStartFlags = (host: AdoptedMember): readonly EtcdFlag[] =>
-  nextStartOfAdopted(host).knownFlags
+import { type AdoptedMember, startConfigOf, isAdopted } from './adopted.js'
+import { nextStartFlags } from './installation.js'
 
 export const addedTlsFiles = ({ adopted }: AdoptedMember) =>
   tlsFilePaths({ caDir: adoptedTlsDir(adopted.layout.serviceName) })

@@ -23,15 +23,13 @@ export interface CurrentMember extends EtcdLocations {
 
 /** Returns undefined if the host has neither a service nor a container for the member. */
 export const currentMemberOn = memoizeByObject((host: HostObserved): CurrentMember | undefined => {
-  const { adopted, container, process, service, stoppedUnitDataDirs = [] } = host
-  if (!(adopted ?? container ?? process ?? service.unit) && service.loadState !== 'loaded') return undefined
+  const { container, process, service, stoppedUnitDataDirs = [] } = host
+  const { foundLayout, unitText } = installationOn(host)
+  if (!(foundLayout ?? container ?? process ?? service.unit) && service.loadState !== 'loaded')
+    return undefined
   return {
-    managedBy: container
-      ? 'container'
-      : isOurUnit(installationOn(host).unitText)
-        ? 'etcd-deploy'
-        : 'other-tool',
-    holdsData: process !== undefined || (adopted ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
+    managedBy: container ? 'container' : isOurUnit(unitText) ? 'etcd-deploy' : 'other-tool',
+    holdsData: process !== undefined || (foundLayout ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
     ...(pathsAndPortsOf(host) ?? UNKNOWN_LOCATIONS),
   }
 })
@@ -45,10 +43,11 @@ export const ourMemberHoldsData = (host: HostObserved): boolean => {
 }
 
 const pathsAndPortsOf = (host: HostObserved): EtcdLocations | undefined => {
-  const { adopted, process, service, environment } = host
-  if (adopted) {
+  const { process, service, environment } = host
+  const { foundLayout } = installationOn(host)
+  if (foundLayout) {
     const settings = serviceSettings(host)
-    const { dataDir, walDir } = adopted.layout
+    const { dataDir, walDir } = foundLayout
     return { ...(settings ? locationsFromSettings(settings) : UNKNOWN_LOCATIONS), dataDir, walDir }
   }
   if (process)

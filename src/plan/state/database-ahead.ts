@@ -4,7 +4,7 @@
  * database itself is intact, so a restore from it keeps every key.
  */
 import { shell } from '../../advised-command.js'
-import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { layoutOf, type MemberLayouts } from '../../cluster/desired.js'
 import type { OfflineData } from '../../cluster/observed.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
@@ -23,7 +23,7 @@ const appliedIndex = ({ appliedBeyondLog = '0' }: OfflineData): bigint => BigInt
  * may be another member's, whose newer writes a rebuild would discard.
  */
 export const databaseAheadFinding = (
-  desired: Pick<Desired, 'layout' | 'adoptedLayouts'>,
+  desired: MemberLayouts,
   { survivor, votersWithData, gone }: Rebuild,
 ): Finding | undefined => {
   const walEnd = BigInt(survivor.last?.index ?? 0)

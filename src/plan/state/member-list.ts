@@ -1,5 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
@@ -73,7 +74,7 @@ const entryDifferences = (
     detail: `is named ${name} in the member list`,
   }),
   ...when(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
-  ...when(peerUrls.length > 1 && !layoutOf(desired, member).adopted, {
+  ...when(peerUrls.length > 1 && policyOf(layoutOf(desired, member)).setsAddresses, {
     kind: 'several-peer-urls',
     detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
     next: `this action's layout has one: ${shell`etcdctl member update ${id} --peer-urls=${member.peerUrl}`}`,

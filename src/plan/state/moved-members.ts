@@ -1,6 +1,7 @@
 /** Finds the members whose peer URL in `hosts` differs from the member list. */
 import { type Addressing, hasAddressOptions } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import {
   bareHost,
   hasPeerAddress,
@@ -82,7 +83,10 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
     const isServing =
       answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(listEntry.id) === true)
     const { address, addressOptions } = inputsFromUnit(host?.service.unit?.text ?? '')
-    const oldAddressing = address === undefined || host?.adopted ? undefined : { address, ...addressOptions }
+    const oldAddressing =
+      host && address !== undefined && policyOn(host).setsAddresses
+        ? { address, ...addressOptions }
+        : undefined
     const usesOptions = oldAddressing && [oldAddressing, member].some(hasAddressOptions)
     return { member, listEntry, isServing, ...(usesOptions && { oldAddressing }) }
   })

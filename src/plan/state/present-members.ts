@@ -12,7 +12,6 @@ import { redactValue } from '../../etcd/settings/redact.js'
 import type { Setting } from '../../etcd/settings/settings.js'
 import { inheritedFromUnit, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
-import { type AdoptedMember, isAdopted, nextStartOfAdopted } from './adopted.js'
 import { installationOn } from './installation.js'
 
 /** The inputs that match a unit. The unit is ours, or is another tool's that `layout: own` will replace. */
@@ -34,8 +33,8 @@ const NOT_INHERITED_FLAGS =
  * Returns the settings of an adopted member that this action's unit can inherit. These are the settings that
  * `etcd-args` would accept, except the config file, discovery, auto-TLS and separate client certificates.
  */
-export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
-  const { all } = nextStartOfAdopted(host)
+export const flagsToInherit = (host: HostObserved): readonly Setting[] => {
+  const all = installationOn(host).nextStart?.all ?? []
   const flags = all.map(({ name, value = '' }) => ({ name, value }))
   return all.filter(
     ({ name, value = '' }) =>
@@ -66,10 +65,11 @@ export const presentMemberOn = (
   { migrateLayout }: Pick<Desired, 'migrateLayout'>,
   host: HostObserved,
 ): PresentMember | undefined => {
-  const ours = memberFromOurUnit(host, installationOn(host).unitText)
-  if (ours || !migrateLayout || !isAdopted(host)) return ours
-  const { layout } = host.adopted
-  const settings = { ...nextStartOfAdopted(host), program: toolPath(layout, 'etcd') }
+  const installation = installationOn(host)
+  const { foundLayout: layout, unitText } = installation
+  const ours = memberFromOurUnit(host, unitText)
+  if (ours || !migrateLayout || !layout) return ours
+  const settings = { ...installation.nextStart!, program: toolPath(layout, 'etcd') }
   const withDropIns = host.service.unit?.text ?? ''
   const names = flagsToInherit(host)
     .filter((flag) => !mayHoldSecret(flag))

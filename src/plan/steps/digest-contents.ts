@@ -7,6 +7,7 @@
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
  */
 import { type Desired, type DesiredRelease, isInputSet, RETAINED_INPUTS } from '../../cluster/desired.js'
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { archOfMachine, digestFromInput, pinnedDigest } from '../../etcd/releases/release.js'
@@ -74,7 +75,7 @@ const certificateContents = (desired: Desired): object => {
     // `ssh` and `detours` (local routes behind NAT) only say how to reach a member.
     members: desired.members.map(({ ssh, detours, ...addresses }) => addresses),
     // A certificate that another tool installed is copied, except for the inputs that are set.
-    ...(desired.adoptedLayouts && {
+    ...(!clusterPolicy(desired).setsCertificate && {
       given: RETAINED_INPUTS.filter(
         (input) => input.startsWith('certificate-') && isInputSet(desired, input),
       ),

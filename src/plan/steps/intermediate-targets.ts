@@ -2,6 +2,7 @@
  * Lists the states (targets) that a cluster passes through: intermediate releases, and the steps of a CA
  * rotation. Some targets set a temporary, low `--snapshot-count`, so that members save a raft snapshot.
  */
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
@@ -21,12 +22,12 @@ import { currentVersionOf, currentVersionsOf } from '../state/versions.js'
  * is returned unless `ca-rotation` is `finish`. Returns undefined if no old CA has to be dropped.
  */
 export const caChangeSteps = (
-  { certificates, adoptedLayouts }: TargetState,
+  target: TargetState,
   hosts: readonly HostObserved[],
   now: Date,
 ): readonly [TargetCertificates, ...TargetCertificates[]] | undefined => {
-  // The CA files of another tool are never changed (adopted/certificates.ts).
-  if (adoptedLayouts !== undefined) return undefined
+  if (!clusterPolicy(target).setsCa) return undefined
+  const { certificates } = target
   const oldPem = oldCas(certificates.caPem, hosts, now)
   if (oldPem === '') return undefined
   const both = { ...certificates, caPem: certificates.caPem + oldPem }

@@ -12,13 +12,14 @@ import {
 import { type HostFinding, when } from '../findings.js'
 import { isLocalUrl } from '../locate/choose-cluster.js'
 import { isCertificateValidFor } from '../members/copy-model.js'
-import { addedTlsFiles, nextStartFlags } from '../state/added-tls.js'
+import { addedTlsFiles } from '../state/added-tls.js'
 import type { AdoptedMember } from '../state/adopted.js'
+import { nextStartFlags, peerCaOn } from '../state/installation.js'
 
 /** Reports adopted TLS settings that have no effect with plain HTTP, but would cause failures with TLS. */
 const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): readonly HostFinding[] => {
   const settings = nextStartFlags(host)
-  const { files, adopted } = host
+  const [{ files }, peerCa] = [host, peerCaOn(host)]
   const hasUnusedCertificate = (port: 'client' | 'peer', flag: string): boolean =>
     listensOnlyPlain(settings, port) &&
     !['', addedTlsFiles(host).serverCertificate].includes(lastFlag(settings, flag) ?? '')
@@ -27,8 +28,7 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
   // Only a predicted certificate, which an earlier step of the run will issue, has the field `names`.
   const isValid = (file: FileAtPath | undefined, subject: Member, caPem: string): boolean =>
     file !== undefined && ('names' in file || isCertificateValidFor(subject, file.text, caPem, now))
-  const isValidForPeers =
-    adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem)
+  const isValidForPeers = peerCa !== '' && isValid(files.peerCertificate, asPeer, peerCa)
   const removeOrRenew = (prefix: string): string =>
     `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`
   return [

@@ -1,6 +1,7 @@
 /** Determines the user that etcd-deploy logs in as, and what would lock out that user or a declared one. */
 import { ROOT, type AuthObserved, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RunSettings } from '../../cluster/request.js'
@@ -64,10 +65,10 @@ const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
 export const authConfigsOf = (desired: Desired, observed: Observed): readonly ClientAuthConfig[] =>
   desired.members.map((member) => {
     const host = hostOf(observed, member)
-    const { adopted, files } = host
-    const isForeign = adopted !== undefined || host.container !== undefined
+    const [{ files }, { setsAllFlags }] = [host, policyOn(host)]
+    const isForeign = !setsAllFlags || host.container !== undefined
     const flags = isForeign ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
-    const checksCommonNames = !adopted || hasCertificateLogin(flags)
+    const checksCommonNames = setsAllFlags || hasCertificateLogin(flags)
     const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames
     const clientCertificate = files[`${installationOn(host).clientPair}Certificate`]
     // Only a certificate that this run has yet to issue has the field `names`. It also has `subject` if it is

@@ -2,6 +2,7 @@
 import { hasClientsWithoutCn, managesUsers, ROOT, type AuthObserved } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/keys/keys.js'
+import { policyOn } from '../../cluster/layout-policy.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { authenticationRefusal } from '../../cluster/status/answers.js'
 import type { Target } from '../../cluster/target.js'
@@ -183,7 +184,9 @@ const missingBinaryFindings = (
   { hosts }: Observed,
   { authSwitches = [], logins = [] }: UsersWork,
 ): readonly Finding[] =>
-  hosts.flatMap(({ member, capabilities, adopted, binaries }) => {
+  hosts.flatMap((host) => {
+    const { member, capabilities, binaries } = host
+    const lacksEtcdctl = !binaries.etcdctl && !policyOn(host).installsEtcdctl
     const hasTimer = authSwitches.some((item) => item.member === member && item.isOn)
     return withSubject(aboutMembers(member), [
       ...when(hasTimer && capabilities?.lacks.includes('systemd-run'), {
@@ -191,7 +194,7 @@ const missingBinaryFindings = (
         problem: 'it has no systemd-run, which is needed to roll back if enabling authentication fails',
         next: 'install the package systemd there',
       }),
-      ...when(adopted && !binaries.etcdctl && logins.some((item) => item.member === member), {
+      ...when(lacksEtcdctl && logins.some((item) => item.member === member), {
         kind: 'program-missing',
         problem: 'it has no etcdctl, which is needed to test the logins on its member',
         next: 'copy the etcdctl of another member beside its etcd',

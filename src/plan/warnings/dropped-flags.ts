@@ -4,20 +4,17 @@
  */
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
-import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { matchingRules } from '../../etcd/flags/catalogue.js'
 import { checkFlag } from '../../etcd/flags/check-flag.js'
-import { memberFlags } from '../../etcd/flags/flags.js'
+import { unitFlags } from '../../etcd/flags/flags.js'
 import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { redactValue } from '../../etcd/settings/redact.js'
 import { ALLOWED_CN } from '../../etcd/settings/peer-names.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
-import { settingsAfterRun } from '../adopted/differences.js'
+import { settingsUnderDropIn } from '../adopted/differences.js'
 import type { ReadyPlan } from '../plan.js'
-import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { currentVersionOf } from '../state/versions.js'
 
 /** A flag that a member runs with, and its value after the run; undefined if it is gone then. */
 interface DroppedFlag extends EtcdFlag {
@@ -35,12 +32,11 @@ export const flagsDroppedFrom = (
 ): readonly DroppedFlag[] => {
   const [desired, host] = [desiredFor(runDesired, member), hostOf(observed, member)]
   const running = runningSettings(host)?.all ?? []
-  const keepsOtherUnit = isAdopted(host) && staysInForeignLayout(desired, host)
-  if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
-    return []
-  const flagsAfter = keepsOtherUnit
-    ? settingsAfterRun(desired, member, host, currentVersionOf(host, observed.cluster))
-    : memberFlags(desired, member)
+  if (running.length === 0 || host.container !== undefined) return []
+  const underDropIn = settingsUnderDropIn(desired, observed, member)
+  const flagsAfter = underDropIn ?? unitFlags(desired, member)
+  if (flagsAfter === undefined) return []
+  const keepsOtherUnit = underDropIn !== undefined
   return running.flatMap(({ name, value, from }) => {
     // Our unit has only flags, and leaves the variables around it as they are.
     if (value === undefined || (!keepsOtherUnit && from !== 'flag')) return []

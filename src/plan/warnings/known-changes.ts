@@ -4,9 +4,8 @@ import type { TargetState } from '../../cluster/target.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { knownChangesBetween, type KnownChange } from '../../etcd/releases/known-changes.js'
 import { serviceSettings, type Setting } from '../../etcd/settings/settings.js'
-import { settingsAfterRun } from '../adopted/differences.js'
+import { settingsUnderDropIn } from '../adopted/differences.js'
 import type { MemberChange } from '../changes.js'
-import { isAdopted } from '../state/adopted.js'
 
 /** Returns the known changes in etcd's behavior that an upgrade brings, grouped by where plans show them. */
 export const knownChangesFor = (
@@ -19,7 +18,7 @@ export const knownChangesFor = (
     // An unknown version would report every change that etcd has ever made.
     .filter(({ version }) => version !== '' && version !== desired.release.version)
     .flatMap((change) => {
-      const settings = settingsAfter(desired, change)
+      const settings = settingsAfter(desired, observed, change)
       return knownChangesBetween(change.version, desired.release.version, {
         authentication,
         usesConfigFile: serviceSettings(change.host)?.configFile !== undefined,
@@ -34,12 +33,16 @@ export const knownChangesFor = (
 
 const settingsAfter = (
   desired: TargetState,
-  { member, host, version }: MemberChange,
+  observed: Observed,
+  { member, host }: MemberChange,
 ): readonly EtcdFlag[] => {
   const own = desiredFor(desired, member)
-  return isAdopted(host)
-    ? settingsAfterRun(own, member, host, version)
-    : [...(serviceSettings(host)?.all ?? []).flatMap(asVariable), ...memberFlags(own, member)]
+  return (
+    settingsUnderDropIn(own, observed, member) ?? [
+      ...(serviceSettings(host)?.all ?? []).flatMap(asVariable),
+      ...memberFlags(own, member),
+    ]
+  )
 }
 
 /** Our unit replaces a member's flags, and leaves its variables as they are. */

@@ -3,6 +3,7 @@
  * and roles: without them, such a certificate may do everything at the client port too.
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
+import { clusterPolicy } from '../../cluster/layout-policy.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import {
@@ -45,8 +46,7 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
     .filter(({ hasMemberData }) => hasMemberData)
     .map((host) => (desired.tls && needsTlsFiles(host) ? withAddedTlsFiles(host, desired) : host))
   if (hosts.some(({ container }) => container !== undefined)) return ''
-  const allGetOurUnit = !desired.adoptedLayouts
-  if (allGetOurUnit) {
+  if (clusterPolicy(desired).setsAllFlags) {
     const [first] = desired.members
     const flags = memberFlags(desiredFor(desired, first!), first!)
     const isFlagSet = (flag: string): boolean =>

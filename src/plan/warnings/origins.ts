@@ -1,7 +1,7 @@
 /** Finds the inputs whose values make a deploy change something, and says where each was set. */
 import { nonDefaultAddresses } from '../../cluster/addresses.js'
 import { type Desired, isInputSet, RETAINED_INPUTS, type RetainedInput } from '../../cluster/desired.js'
-import { staysInForeignLayout } from '../../cluster/observed-host.js'
+import { policyAfter } from '../../cluster/layout-policy.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { systemdSettingsIn } from '../../etcd/unit/settings-block.js'
@@ -33,18 +33,14 @@ const VALUE_OF: Readonly<Record<RetainedInput, (desired: Desired) => unknown>> =
   'certificate-key': ({ certificates }) => certificates.key,
 }
 
-/** An adopted member gets these inputs through our drop-in. It keeps its own paths and ports. */
-const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'] satisfies RetainedInput[]
-
 /** Returns the inputs that are set to another value than the cluster would otherwise retain. */
 const retainedInputsThatDiffer = (desired: Desired, observed: Observed): readonly RetainedInput[] => {
   const withAllUnset: Desired = { ...desired, unsetInputs: RETAINED_INPUTS, migrateLayout: true }
   const retained = fillUnsetInputs(withAllUnset, observed)
-  const keepsOtherUnit = observed.hosts.some((host) => staysInForeignLayout(desired, host))
   return RETAINED_INPUTS.filter(
     (input) =>
       isInputSet(desired, input) &&
-      (!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
+      observed.hosts.every((host) => policyAfter(desired, host).appliedInputs.includes(input)) &&
       JSON.stringify(VALUE_OF[input](desired)) !== JSON.stringify(VALUE_OF[input](retained)),
   )
 }
@@ -96,7 +92,10 @@ const inputsThatDiffer = (desired: Desired, observed: Observed): readonly string
     ),
     ...when(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
     ...when(isOtherCa, 'ca-cert'),
-    ...when(desired.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+    ...when(
+      hosts.some(({ destination }) => destination),
+      'layout',
+    ),
     ...when(argsDiffer(desired, observed), 'etcd-args'),
     ...when(systemdSettingsDiffer(desired, observed), 'systemd-settings'),
     ...when(isOtherProxy, 'keep-proxy'),

@@ -4,19 +4,18 @@
  * longer given.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { policyOf } from '../../cluster/layout-policy.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { resolveSettings, runningSettings } from '../../etcd/settings/settings.js'
 import { logDirectoriesOf, sandboxLines } from '../../etcd/unit/unit.js'
 import { type Message, ofMember } from '../../message.js'
-import { settingsAfterRun } from '../adopted/differences.js'
+import { settingsUnderDropIn } from '../adopted/differences.js'
 import { certificateNameWarnings } from '../checks/authentication.js'
 import { nextStartOf } from '../checks/environment.js'
 import type { ReadyPlan } from '../plan.js'
-import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { currentVersionOf } from '../state/versions.js'
 import { openPeerPortWarnings } from './open-peer-port.js'
 import { settingWarnings, sandboxWarning } from './weak-settings.js'
 
@@ -34,15 +33,14 @@ const ourUnitWarnings = (desired: Desired, observed: Observed, member: Member): 
 /** Returns warnings on the weaknesses that a member has after a deploy. The texts do not name the member. */
 const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const host = hostOf(observed, member)
-  // A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
-  if (isAdopted(host) && !desired.migrateLayout)
-    return settingWarnings(settingsAfterRun(desired, member, host, currentVersionOf(host, observed.cluster)))
+  const underDropIn = settingsUnderDropIn(desired, observed, member)
+  if (underDropIn) return settingWarnings(underDropIn)
   const running = runningSettings(host)
   // Members in containers are never changed, so they get no advice on inputs.
   if (observed.hosts.some(({ container }) => container !== undefined))
     return running ? settingWarnings(running.knownFlags, /* isInContainer */ true) : []
   // A new member in another tool's layout copies the other members, which already get the warnings.
-  return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member)
+  return policyOf(desired.layout).setsAllFlags ? ourUnitWarnings(desired, observed, member) : []
 }
 
 export const withWeaknessWarnings = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {

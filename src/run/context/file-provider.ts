@@ -1,6 +1,6 @@
 /** Provides the certificates and release archives that the stages of a plan install on the hosts. */
 import { stat } from 'node:fs/promises'
-import { type IssuingContext, issueNewPairs } from '../../apply/adopted-pairs.js'
+import { installerFor, type IssuingContext } from '../../apply/installer.js'
 import type { ApplyContext, CertificatePair, FileProvider, ReleaseArchive } from '../../apply/context.js'
 import { issuePairFiles } from '../../apply/member-setup.js'
 import { issueFirstPair } from '../../apply/stages/tls-files.js'
@@ -34,7 +34,9 @@ export const signCertificatesInAdvance = async (
         if (membersIn(stages, 'tls-files').includes(host.member.name)) return issueFirstPair(context, host)
         const installation =
           membersIn(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation
-        return installation ? issuePairFiles(context, host, installation) : issueNewPairs(context, host)
+        return installation
+          ? issuePairFiles(context, host, installation)
+          : installerFor(host.site).issueNewPairs(context, host.member)
       }),
     )
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')

@@ -1,6 +1,6 @@
 /** Checks what a plan needs beyond the planner's own checks: no alarm, a CA, its releases, and progress. */
 import { withState } from '../../apply/context.js'
-import { staysInForeignLayout } from '../../cluster/observed-host.js'
+import { policyAfter } from '../../cluster/layout-policy.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   Failure,
@@ -111,9 +111,8 @@ const needsSigner = (
   hosts: Observed['hosts'],
   stages: readonly Stage[],
 ): boolean => {
-  const hasAdoptedMember = hosts.some((host) => staysInForeignLayout(desired, host))
   return (
-    !hasAdoptedMember ||
+    hosts.every((host) => policyAfter(desired, host).setsCertificate) ||
     membersWithNewCertificate(stages).length > 0 ||
     testsCertificateLogins({ desired }, stages)
   )

@@ -94,8 +94,8 @@ const runningWarnings = (
 const MAY_BE_DRAINED =
   'it may still be drained, because after-member has not succeeded since an earlier run began its turn; repeat that run with the hook, or with the command true as after-member if the member is back in service'
 
-const openListenerWarning = (urls: readonly string[], isAdopted: boolean): string =>
-  `it requires client certificates, but also listens without TLS at ${urls.join(', ')}, where anyone who can connect needs no certificate; ${isAdopted ? 'once every client uses TLS, deploy with tls: only (docs/enable-tls.md)' : 'remove that listener from its settings, then restart it'}`
+const openListenerWarning = (urls: readonly string[], canSetTls: boolean): string =>
+  `it requires client certificates, but also listens without TLS at ${urls.join(', ')}, where anyone who can connect needs no certificate; ${canSetTls ? 'once every client uses TLS, deploy with tls: only (docs/enable-tls.md)' : 'remove that listener from its settings, then restart it'}`
 
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`

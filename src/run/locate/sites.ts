@@ -3,7 +3,13 @@
  * that a search of its host has found also has a `discovery`, which says how it runs and how to query it.
  */
 import { locallyReachableAddress } from '../../cluster/addresses.js'
-import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
+import {
+  type Desired,
+  individualLayoutOf,
+  type Layout,
+  layoutOf,
+  stayingAndLeavingMembers,
+} from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { DiscoveredMember } from '../../cluster/paths.js'
 import { metricsUrlAt } from '../../etcd/flags/flags.js'
@@ -113,8 +119,8 @@ export const sitesForStep = (
     const wasMoveInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
     if (wasMoveInterrupted || membersInNewLayout(stages).includes(name)) return makeSite(site, target)
     // A host that joins in another tool's layout has no client tools yet, so that layout predicts them.
-    const joinsAdopted = Object.hasOwn(target.adoptedLayouts ?? {}, name) && clientToolsOf(site) === undefined
-    const predicted = joinsAdopted ? discoveryFromLayout(layoutOf(target, { name })) : undefined
+    const layout = clientToolsOf(site) ? undefined : individualLayoutOf(target, { name })
+    const predicted = layout && discoveryFromLayout(layout)
     return makeSite(site, target, predicted ?? site.discovery)
   })
 

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 791;
-exports.ids = [791];
+exports.id = 130;
+exports.ids = [130];
 exports.modules = {
 
 /***/ 1907:
@@ -225,15 +225,17 @@ const reloadUnits = async (session) => {
 __webpack_require__.d(__webpack_exports__, {
 M: function() { return /* binding */ readFacts; }
 });
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
-var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
-var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
-var _parse_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34368);
-var _raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
-var _rows_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98621);
-var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
-var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
+var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+var _find_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30277);
+var _parse_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34368);
+var _raft_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90217);
+var _rows_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98621);
+var _run_script_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(15687);
+var _scripts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(57568);
+
 
 
 
@@ -253,12 +255,14 @@ const REQUIRED_ROWS = {
 };
 const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.now }) => {
 	// Root must not read an adopted cluster's TLS files, which are often in a directory that etcd's user owns.
-	const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout;
+	const layout = (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOf */ .US)(site.layout).setsDirectories
+		? site.layout
+		: { ...site.layout, caDir: site.layout.binDir };
 	const sentMs = now();
 	// Never log this output: it contains whole units, in which users may keep secrets.
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(site, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_7__/* .runScript */ .j3)(site, {
 		label: 'read host facts',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh.facts,
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_8__.sh.facts,
 		args: [
 			layout.serviceName,
 			layout.binDir,
@@ -267,13 +271,13 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 			layout.walDir,
 			layout.serviceUser,
 			ports.join(' '),
-			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName),
-			_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
+			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .bootstrapMarkerPath */ .iI)(layout.serviceName),
+			_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC,
 			TEMP_DIR,
 			snapshotDir ?? '',
-			...(0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchArguments */ .hY)(site, commands),
+			...(0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchArguments */ .hY)(site, commands),
 		],
-		stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .passwordLine */ .A6)(site),
+		stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .passwordLine */ .A6)(site),
 		timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
 		maxBytes: MAX_BYTES,
 		what: 'cannot gather facts from the host',
@@ -283,19 +287,19 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 		requiredRows: REQUIRED_ROWS,
 	});
 	const trip = { sentMs, receivedMs: now() };
-	const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseFacts */ .hx)({ member: site.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout });
+	const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .parseFacts */ .hx)({ member: site.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout });
 	// Without a complete search, a host without data would look blank and might get a second etcd.
 	if (host.unsearched && !host.hasMemberData)
-		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .incompleteSearchFailure */ .bP)(site, host.unsearched);
-	const rowsOf = (0,_rows_js__WEBPACK_IMPORTED_MODULE_8__/* .rowsByKey */ .E)(stdout);
+		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .incompleteSearchFailure */ .bP)(site, host.unsearched);
+	const rowsOf = (0,_rows_js__WEBPACK_IMPORTED_MODULE_9__/* .rowsByKey */ .E)(stdout);
 	const [startSeconds] = rowsOf('born').map(([seconds]) => Number(seconds));
 	return {
 		host: { ...host, ...parseForeignEntries(rowsOf) },
-		results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout)),
+		results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchRows */ .e1)(stdout)),
 		processAgeMs: startSeconds && trip.receivedMs + host.clockSkewMs - startSeconds * 1000,
-		checksumChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractChecksumChanges */ .Qm)(stdout),
-		walHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractWalHead */ .KI)(stdout),
-		raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRaftSnapshot */ .tc)(stdout),
+		checksumChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractChecksumChanges */ .Qm)(stdout),
+		walHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractWalHead */ .KI)(stdout),
+		raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_6__/* .extractRaftSnapshot */ .tc)(stdout),
 	};
 };
 const parseForeignEntries = (rowsOf) => {
@@ -303,71 +307,6 @@ const parseForeignEntries = (rowsOf) => {
 	return {
 		...(foreignEntries.length > 0 && { foreignEntries }),
 		...(rowsOf('older-ca').length > 0 && { hasOlderCaFile: true }),
-	};
-};
-
-
-/***/ }),
-
-/***/ 45464:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-__webpack_require__.d(__webpack_exports__, {
-LA: function() { return /* binding */ withChecksumChanges; },
-NF: function() { return /* binding */ withAdoptedFacts; },
-s8: function() { return /* binding */ isLayoutKnown; },
-uh: function() { return /* binding */ withDiscoveredFacts; }
-});
-var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
-
-
-
-const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-const withChecksumChanges = (host, checksumChanges) => {
-	const { configChangedSince, ...adopted } = host.adopted;
-	const caPaths = [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(adopted.layout).ca, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .peerCaPath */ .yJ)(adopted.layout)];
-	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
-	return {
-		...host,
-		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .d)(checksumChanges, caPaths) ?? host.caChangedSince,
-	};
-};
-const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
-	const { layout } = facts.adopted;
-	const quotaBytes = layout.adopted?.quotaBytes;
-	const releaseInBinDir = host.binaries.etcd?.version;
-	return {
-		...host,
-		...facts,
-		...(releaseInBinDir && { releaseInBinDir }),
-		...(quotaBytes && { quotaBytes }),
-		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
-		process: host.process && { ...host.process, caChangedSince },
-		environment: { ...host.environment, given: serviceVariables },
-		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
-	};
-};
-const withDiscoveredFacts = async (site, facts) => {
-	const { discovery } = site;
-	const host = discovery?.owner && discovery.serviceName === undefined
-		? { ...facts, container: discovery.owner, ...(discovery.isPod && { isPod: true }) }
-		: facts;
-	if (typeof discovery?.toolsOrReason !== 'object')
-		return host;
-	const { programs, tls } = discovery.toolsOrReason;
-	const { ca, certificate } = discovery.pems;
-	const unversioned = { sha256: '-', version: '' };
-	const file = (text) => tls && { path: '', mode: '', owner: '', text };
-	return {
-		...host,
-		hasMemberData: true,
-		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
-		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
-		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-		files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
 	};
 };
 
@@ -395,7 +334,7 @@ var version = __webpack_require__(98898);
 var etcdctl = __webpack_require__(50322);
 var api_replies = __webpack_require__(43941);
 var flags = __webpack_require__(25813);
-var settings_settings = __webpack_require__(42445);
+var settings = __webpack_require__(42445);
 var data = __webpack_require__(49830);
 var v2_keys = __webpack_require__(28895);
 var wal = __webpack_require__(47348);
@@ -608,6 +547,7 @@ const observeExitReason = async (site, { service, process, deletedOpenFile, raft
 	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 
+var layout_policy = __webpack_require__(74133);
 var operations = __webpack_require__(10682);
 var run_script = __webpack_require__(15687);
 var scripts = __webpack_require__(57568);
@@ -640,6 +580,7 @@ const findUnresolvedNames = async (session, names) => {
 
 
 
+
 const isNewOrMoving = ({ member, host }, cluster) => {
 	// etcd-deploy never changes a member that runs in a container.
 	if (host.container !== undefined)
@@ -648,8 +589,9 @@ const isNewOrMoving = ({ member, host }, cluster) => {
 		return true;
 	if (cluster?.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) === false)
 		return true;
-	// An adopted member keeps its client URLs, whatever its address in the inputs is.
-	const advertised = host.adopted ? undefined : (0,settings_settings/* serviceSettings */.xw)(host)?.urls('advertise-client-urls');
+	if (!(0,layout_policy/* policyOn */.Gn)(host).setsAddresses)
+		return false;
+	const advertised = (0,settings/* serviceSettings */.xw)(host)?.urls('advertise-client-urls');
 	return advertised?.every((url) => (0,cluster_member/* urlHostname */.ry)(url) !== (0,cluster_member/* urlHostname */.ry)(member.clientUrl)) ?? false;
 };
 const observeUnresolvedNames = async (desired, hosts, cluster) => {
@@ -745,7 +687,7 @@ const listV2Keys = async (site, endpoint) => {
 const AFFECTED_OPERATIONS = ['backup', 'restore', 'deploy'];
 const NOT_SERVED = 'response is invalid json';
 const v2SettingsOf = ({ host, site }, version) => {
-	const settings = (0,settings_settings/* serviceSettings */.xw)(host.adopted?.config ? host : { ...host, config: site.discovery?.config });
+	const settings = (0,discovered/* discoveredSettings */.iv)(site, host);
 	return {
 		isEnabled: (0,v2_keys/* servesV2 */.B8)(version, settings?.get(v2_keys/* ENABLE_V2 */.Du).value),
 		isUncertain: settings?.configFile?.isRead === false,
@@ -871,7 +813,7 @@ const runV2Check = async ({ member, site }) => {
 const retryAtCurrentAddress = async (member, site, { host, results }) => {
 	if (results.length === 0 || results.every(({ code }) => code === 0))
 		return {};
-	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, host);
+	const { clientUrl } = (0,settings/* atCurrentAddress */.D2)(member, host);
 	if (clientUrl === member.clientUrl)
 		return {};
 	const retried = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
@@ -886,8 +828,8 @@ const observeServedCertificate = async (site, { address, clientUrl }) => {
 		return (0,tls/* isInternalErrorAlert */.wP)(error) ? { kind: 'broken' } : undefined;
 	}
 };
-const startObservation = async (desired, sites, adopted = []) => {
-	const members = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
+const startObservation = async (desired, sites, found = []) => {
+	const members = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, found[index])));
 	const clusterObservation = observeCluster(members);
 	return {
 		observed: { hosts: members.map(({ host }) => host), cluster: clusterObservation.cluster, links: [] },
@@ -957,7 +899,7 @@ const completeObservation = async (desired, members, { cluster, silent: silentMe
 	};
 };
 const mayGetNewMember = ({ members }, { member, host, site }) => !host.hasMemberData && (0,discovered/* isLayoutKnown */.s8)(site) && members.some(({ name }) => name === member.name);
-const observeHost = async (desired, member, sites, adopted) => {
+const observeHost = async (desired, member, sites, found) => {
 	const site = sites.find((candidate) => candidate.member === member.name);
 	if (!site)
 		throw new Error(`there is no site for ${member.name}`);
@@ -975,10 +917,7 @@ const observeHost = async (desired, member, sites, adopted) => {
 		handshake,
 		metrics,
 		...facts,
-		// Recorded checksums show more reliably than file times whether the config and CA files have changed.
-		host: adopted
-			? (0,discovered/* withAdoptedFacts */.NF)(facts.host, (0,discovered/* withChecksumChanges */.LA)(adopted, facts.checksumChanges))
-			: await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
+		host: await (0,discovered/* withDiscovery */.FU)(site, facts, found),
 		...(await retryAtCurrentAddress(member, site, facts)),
 	};
 	return betweenRestarts(site, { ...entry, results: await resultsAfterElection(entry) });
@@ -1141,19 +1080,21 @@ __webpack_require__.d(__webpack_exports__, {
 Y: function() { return /* binding */ adoptedRenewal; },
 x: function() { return /* binding */ withPredictedRenewal; }
 });
-var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
-var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
-var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48436);
-var _pki_review_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57054);
-var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17247);
-var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
-var _state_installation_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34321);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48436);
+var _pki_review_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(57054);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17247);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
+
 
 
 
@@ -1177,34 +1118,35 @@ const withPredictedRenewal = (files) => {
 };
 const keyPairsOf = (host) => ['server', 'peer'].flatMap((role) => {
 	const [certificate, key] = [host.files[`${role}Certificate`], host.files[`${role}Key`]];
-	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(certificate?.text ?? '');
-	const caPem = (role === 'peer' ? (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host) : host.files.ca?.text) ?? '';
+	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(certificate?.text ?? '');
+	const caPem = (role === 'peer' ? (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(host) : host.files.ca?.text) ?? '';
 	const isPredicted = certificate !== undefined && 'names' in certificate;
 	return certificate && key && leaf && !isPredicted ? [{ role, certificate, key, leaf, caPem }] : [];
 });
 const renewalRequestFor = (desired, { leaf }) => {
 	const { sans, subject, key } = desired.certificates;
 	return {
-		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-sans') ? sans : [] }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && { subject }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-key') && { key }),
+		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_4__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-sans') ? sans : [] }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && { subject }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-key') && { key }),
 	};
 };
 const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
 const requestedChanges = (desired, pair, others) => {
 	const request = renewalRequestFor(desired, pair);
-	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-key') ? pair.leaf.key : request.key;
-	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
+	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-key') ? pair.leaf.key : request.key;
+	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
 	return [
-		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
+		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
 	];
 };
 const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
-	const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {};
+	const { foundLayout } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .installationOn */ .ae)(host);
+	const caPaths = foundLayout ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .caFilePaths */ .d)(foundLayout) : [];
 	if (/\p{Cc}/u.test(certificate.path + key.path))
 		return 'has a control character in its path';
-	if ([key.path, ca?.path, peerCa?.path].includes(certificate.path))
+	if ([key.path, ...caPaths].includes(certificate.path))
 		return 'is also its key file or CA file';
 	if (certificate.obstacle === 'content')
 		return 'is in one file with a private key';
@@ -1217,7 +1159,7 @@ const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
 	return sharesKey ? 'shares its key with the certificate of the other port' : undefined;
 };
 const renewalObstacle = (desired, pair, host, isRequested) => {
-	const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
+	const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_4__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
 	if (why !== undefined)
 		return { why: `it ${why}`, next: 'renew it with the tool that issued it' };
 	const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken');
@@ -1231,40 +1173,40 @@ const renewalObstacle = (desired, pair, host, isRequested) => {
 	if (desired.certificates.issuerPem === undefined && !(isRequested && desired.mode === 'plan')) {
 		return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' };
 	}
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isFromSameAuthority */ .qW)(pair.certificate.text, desired.certificates, pair.caPem)
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isFromSameAuthority */ .qW)(pair.certificate.text, desired.certificates, pair.caPem)
 		? undefined
 		: {
-			why: `it comes from another CA (${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(pair.leaf.issuer)})`,
+			why: `it comes from another CA (${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(pair.leaf.issuer)})`,
 			next: 'run again with that CA in ca-cert and ca-key',
 			needsOtherRun: true,
 		};
 };
 const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
-	const trusted = [host.files.ca?.text, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host)].join('\n');
-	const present = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)([trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'));
-	const unknown = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem).filter((ca) => !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(ca.pem + caPem, trusted) &&
-		!present.some((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .isSameCa */ .Rj)(one, ca) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(one.pem + caPem, ca.pem)));
+	const trusted = [host.files.ca?.text, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(host)].join('\n');
+	const present = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)([trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'));
+	const unknown = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem).filter((ca) => !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(ca.pem + caPem, trusted) &&
+		!present.some((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .isSameCa */ .Rj)(one, ca) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(one.pem + caPem, ca.pem)));
 	return (present.length === 0 ? [] : unknown).map(({ subject }) => ({
 		kind: 'adopted-ca-differs',
-		problem: `it does not trust ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(subject)} from ca-cert, and the CA files of an adopted cluster are never changed`,
+		problem: `it does not trust ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(subject)} from ca-cert, and the CA files of an adopted cluster are never changed`,
 		next: 'set ca-cert to the CA that it trusts; to rotate the CA, first deploy with that one and layout set to own',
 		advice: { asBefore: ['ca-cert', 'ca-key'] },
 	}));
 };
 const keyWarnings = (desired, host, pair, isSharedAfter) => {
 	const { path, mode } = pair.key;
-	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
+	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .migrationAdviceSuffix */ .eN)(host)}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .migrationAdviceSuffix */ .eN)(host)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
 };
 const reviewPeerUsages = ({ members }, { certificate, leaf }, host, others) => {
 	const isPeerCertificate = certificate.text === host.files.peerCertificate?.text;
-	const missing = isPeerCertificate ? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewUsages */ .$$)(leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .requiredPeerUsages */ .Mt)(host, others)) : [];
+	const missing = isPeerCertificate ? (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_5__/* .reviewUsages */ .$$)(leaf, (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .requiredPeerUsages */ .Mt)(host, others)) : [];
 	// Any host could present another server's public certificate, to get a key and clientAuth for its names.
-	const isOwn = members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .peerAddressOf */ .uN)(member)));
+	const isOwn = members.some((member) => member.name === host.member && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .coversAddress */ .x1)(leaf, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .peerAddressOf */ .uN)(member)));
 	if (isOwn)
 		return { reasons: missing, warnings: [] };
 	const warnings = missing.map((clause) => `${certificate.path} ${clause}, which is not added, because the certificate is not valid for the member's peer address; do not restart the member until you have replaced the file with the tool that issued it`);
@@ -1273,7 +1215,7 @@ const reviewPeerUsages = ({ members }, { certificate, leaf }, host, others) => {
 const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	const { issuerPem = '', renewBeforeMs } = desired.certificates;
 	const requested = requestedChanges(desired, pair, others);
-	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
+	const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_5__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
 	const usages = reviewPeerUsages(desired, pair, host, others);
 	const reasons = [...due, ...usages.reasons, ...requested].map((clause) => `${pair.certificate.path} ${clause}`);
 	const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, requested.length > 0);
@@ -1286,7 +1228,7 @@ const decidePairRenewal = (desired, pair, { host, others, now }) => {
 	if (renews) {
 		const request = {
 			...renewalRequestFor(desired, pair),
-			...(usages.reasons.length > 0 && { usages: _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y }),
+			...(usages.reasons.length > 0 && { usages: _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBER_USAGES */ .y }),
 		};
 		return { ...noRenewal, pairs: [{ ...pair, request }], renewalReasons: reasons };
 	}
@@ -1303,12 +1245,12 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 	const pairs = decisions.flatMap((one) => one.pairs);
 	const findings = new Map(decisions.flatMap((one) => one.findings).map((one) => [one.problem, one]));
 	const renewed = pairs.map(({ certificate }) => certificate.path);
-	const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
+	const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
 	return {
 		pairs,
 		renewalReasons: [...new Set(decisions.flatMap((one) => one.renewalReasons))],
 		findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
-		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
 		warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
 	};
 };
@@ -1324,11 +1266,11 @@ Qk: function() { return /* binding */ dropInFileChanges; },
 SM: function() { return /* binding */ adoptedChange; },
 pD: function() { return /* binding */ describeNewRelease; },
 q0: function() { return /* binding */ describeNewDropIn; },
-z1: function() { return /* binding */ planDropIns; },
-zG: function() { return /* binding */ settingsAfterRun; }
+uA: function() { return /* binding */ settingsUnderDropIn; },
+z1: function() { return /* binding */ planDropIns; }
 });
 var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(16918);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(16918);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 var _cluster_version_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(98898);
 var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
@@ -1336,21 +1278,23 @@ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2581
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
 var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
-var _message_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(9568);
+var _message_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(9568);
 var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
 var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
 var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
 var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(89757);
 var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
 var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
-var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
+var _findings_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(77913);
 var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
 var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(7234);
 var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
 var _state_versions_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(80572);
 var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
 var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
 var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
+
 
 
 
@@ -1411,7 +1355,11 @@ const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFinger
 		desired.release.version !== '' &&
 		!desired.release.isRetained) ||
 	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .isInputSet */ .Zu)(desired, input));
-const settingsAfterRun = (desired, member, host, runningVersion) => {
+const settingsUnderDropIn = (desired, observed, member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_20__/* .hostOf */ .w)(observed, member);
+	if (!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .isAdopted */ .YP)(host) || desired.migrateLayout)
+		return undefined;
+	const runningVersion = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .currentVersionOf */ .dd)(host, observed.cluster);
 	// The last step of a migration to TLS: `peers` moves the peers to TLS, and `close` also ends plain HTTP.
 	const finalTlsStep = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
 	const target = { ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } };
@@ -1441,7 +1389,7 @@ const restartCausesOf = ({ layout, release: { version } }, host, runningVersion,
 		causes.set('process', [`its binary is ${version}, which it does not run yet`]);
 	return causes;
 };
-const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(!hasMemberData, {
+const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .when */ .z)(!hasMemberData, {
 	kind: 'data-missing',
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
@@ -1459,7 +1407,7 @@ const adoptedChange = (desired, observed, member, host, { now, moved: readdresse
 	if (addressReasons.length > 0)
 		restartCauses.set('address', addressReasons);
 	const overridden = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .whyStartIsUnsafe */ .fR)(observed, host) === undefined ? undefined : requested.overridden;
-	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host, overridden), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
+	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host, overridden), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(host)];
 	const dropInMessages = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .dropInRemarks */ .q0)(host, version, dropInPlan ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_15__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
@@ -1475,7 +1423,9 @@ const adoptedChange = (desired, observed, member, host, { now, moved: readdresse
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
 	const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool];
 	const peerFlags = desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined;
-	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_22__/* .ofMember */ .mB)(member.name, message);
+	const presentDropIn = host.adopted.override.unitText ?? '';
+	const { dropIn = presentDropIn, config } = dropInPlan?.files ?? {};
+	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_23__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
@@ -1486,7 +1436,7 @@ const adoptedChange = (desired, observed, member, host, { now, moved: readdresse
 		version,
 		restartCauses,
 		fileFixReasons: [],
-		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(lacksTool, `there is no ${tool}`),
+		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .when */ .z)(lacksTool, `there is no ${tool}`),
 		renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
 		findings: [
 			...adoptedDataFindings(desired, host),
@@ -1497,9 +1447,9 @@ const adoptedChange = (desired, observed, member, host, { now, moved: readdresse
 			...(dropInPlan?.findings ?? []),
 			...(restartCauses.size > 0 ? restartBlockers : []),
 		],
-		unit: dropInPlan?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-		adoptedDropIn: { flags: requested.flags, config: dropInPlan?.files?.config },
-		rewritesUnit: restartCauses.has('unit'),
+		unit: { member: member.name, text: dropIn, flags: requested.flags, config },
+		unitIfHeldBack: { member: member.name, text: presentDropIn, flags: [] },
+		unitFiles: restartCauses.has('unit') ? dropInFileChanges(host, dropIn, config) : [],
 		warnings: [
 			...restartBlockers.map(({ problem, next, advisedFlags }) => ({
 				text: `${problem}; ${next}`,
@@ -1507,7 +1457,7 @@ const adoptedChange = (desired, observed, member, host, { now, moved: readdresse
 			})),
 			...dropInMessages.warnings,
 			...renewal.warnings,
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(peerFlags !== undefined && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_23__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .when */ .z)(peerFlags !== undefined && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_24__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .adoptedUnitWarnings */ .hV)(desired, host),
 		].map(withMember),
 		notes: [...dropInMessages.notes, ...renewal.notes].map(withMember),
@@ -1539,11 +1489,11 @@ V: function() { return /* binding */ isLoneMemberUnreachable; },
 _: function() { return /* binding */ flagsForPeers; }
 });
 var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
 var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
+var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51394);
 var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
 
 
@@ -1554,10 +1504,12 @@ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
 
 const flagsForPeers = (member, host) => {
 	const { peerUrl, address, peer = address } = member;
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_2__/* .isAdopted */ .YP)(host) && host.environment?.process && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(peerUrl) ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host) : undefined;
+	const settings = !(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsAddresses && host.environment?.process && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .isLocalUrl */ .Lr)(peerUrl)
+		? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host)
+		: undefined;
 	if (settings === undefined || settings.configFile?.isRead === false)
 		return undefined;
-	if (!settings.urls('initial-advertise-peer-urls').every(_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr))
+	if (!settings.urls('initial-advertise-peer-urls').every(_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .isLocalUrl */ .Lr))
 		return undefined;
 	const listening = settings.urls('listen-peer-urls');
 	// etcd listens only at IP addresses.
@@ -1713,26 +1665,28 @@ ei: function() { return /* binding */ reachabilityFindings; },
 vF: function() { return /* binding */ newMemberFindings; }
 });
 /* unused harmony export bootstrapFindings */
-var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(1907);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
-var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
-var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
-var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
-var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51075);
-var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
-var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
-var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
-var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54374);
-var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
-var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
-var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(27191);
-var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(88738);
-var _state_database_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(20460);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
-var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(49689);
+var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(1907);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
+var _checks_environment_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42204);
+var _checks_space_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(51075);
+var _differences_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(30612);
+var _differences_unit_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6784);
+var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
+var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54374);
+var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(70640);
+var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(32459);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(27191);
+var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(88738);
+var _state_database_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(20460);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
+var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(49689);
+
 
 
 
@@ -1758,37 +1712,37 @@ const bootstrapFindings = (desired, observed) => [
 	...reachabilityFindings(desired.members, observed),
 ];
 const newMemberFindings = (desired, observed, member, { expectsFiles } = { expectsFiles: false }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), [
 		...portFindings(desired, host),
 		...conflictingEtcdFindings(desired, member, host),
-		...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__/* .sharedDirectoryFindings */ .LF)(desired, host, 'ours'),
+		...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_8__/* .sharedDirectoryFindings */ .LF)(desired, host, 'ours'),
 		...(expectsFiles ? [] : contentFindings(desired, host)),
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)({
 			desired,
 			observed,
 			host,
 			tasks: bootstrapTasks(desired, host),
 			...databaseFromLeader(desired, observed, host),
 		}),
-		...(desired.layout.adopted ? [] : (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentFindings */ .c9)(desired, member, host)),
+		...((0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOf */ .US)(desired.layout).setsAllFlags ? (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_4__/* .environmentFindings */ .c9)(desired, member, host) : []),
 	]);
 };
 const databaseFromLeader = ({ operation, layout }, observed, host) => {
-	const dbSize = (0,_state_database_js__WEBPACK_IMPORTED_MODULE_12__/* .largestDatabase */ .YW)(observed);
+	const dbSize = (0,_state_database_js__WEBPACK_IMPORTED_MODULE_13__/* .largestDatabase */ .YW)(observed);
 	if (operation === 'restore' || dbSize === 0 || host.process !== undefined)
 		return {};
 	const why = 'the member receives the database from the leader';
 	return { copies: { dbSize, steps: [[{ path: layout.dataDir, fact: host.dataDir, bytes: dbSize, why }]] } };
 };
-const bootstrapTasks = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
-const conflictingEtcdFindings = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .runningOtherEtcds */ .T1)(desired, member, host)
-	.filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .conflictsWithMember */ ._r)
+const bootstrapTasks = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
+const conflictingEtcdFindings = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_9__/* .runningOtherEtcds */ .T1)(desired, member, host)
+	.filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_9__/* .conflictsWithMember */ ._r)
 	.map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }));
 const contentFindings = (desired, host) => {
 	const marker = host.bootstrapMarker;
 	// If a first start by etcd-deploy failed early, it left files but no WAL.
-	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__/* .bootstrapMarker */ .Zn)(desired));
+	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_17__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_17__/* .bootstrapMarker */ .Zn)(desired));
 	if (host.hasMemberData || hasOurMarker)
 		return [];
 	const { dataDir, walDir } = desired.layout;
@@ -1811,7 +1765,7 @@ const reachabilityFindings = (members, { links }) => links.flatMap(({ from, to, 
 	if (from === to) {
 		return {
 			kind: 'client-port-blocked',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(from),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(from),
 			problem: `cannot reach its own ${member.clientUrl}, where the action checks it: ${reason}`,
 			next: 'let the firewall of that host accept connections from the host itself to that port',
 		};
@@ -1819,7 +1773,7 @@ const reachabilityFindings = (members, { links }) => links.flatMap(({ from, to, 
 	return [
 		{
 			kind: 'peer-unreachable',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(from),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(from),
 			problem: `cannot reach ${member.peerUrl} of ${to}: ${reason}`,
 			next: 'check routes and firewalls between them',
 		},
@@ -1829,7 +1783,7 @@ const portFindings = ({ etcd }, { listeners, service }) => {
 	const ports = [
 		{ port: etcd.clientPort, next: 'stop that process, or choose another client-port or host' },
 		{ port: etcd.peerPort, next: 'stop that process, or choose another peer-port or host' },
-		...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .metricsPorts */ .iV)(etcd).map((port, index) => ({
+		...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsPorts */ .iV)(etcd).map((port, index) => ({
 			port,
 			next: index === 0
 				? 'choose another host, or give that process another port: etcd serves its metrics on this one'
@@ -1848,50 +1802,50 @@ const portFindings = ({ etcd }, { listeners, service }) => {
 const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const isFormed = hasFormedCluster(desired, observed);
 	const hosts = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
-		const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(desired, member, host);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+		const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_7__/* .unitForFirstStart */ .qs)(desired, member, host);
 		const phase = isFormed && host.process !== undefined ? 'formed' : 'starting';
-		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
+		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
 	});
 	const differences = hosts.flatMap((host) => host.differences.filter(({ fixedBy }) => fixedBy === 'impossible'));
 	if (differences.length > 0) {
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the members of an unfinished bootstrap are already running, but do not match the inputs', { differences });
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)('the members of an unfinished bootstrap are already running, but do not match the inputs', { differences });
 	}
 	const findings = bootstrapFindings(desired, observed);
 	if (findings.length > 0)
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the hosts are not ready for a bootstrap', { findings });
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)('the hosts are not ready for a bootstrap', { findings });
 	const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
-	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentNotesAndWarnings */ .Xv)(desired, observed);
+	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_4__/* .environmentNotesAndWarnings */ .Xv)(desired, observed);
 	const notes = [
-		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member), desired.layout)),
+		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_5__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member), desired.layout)),
 		...remarks.notes,
-		...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__/* .otherEtcdNotes */ .Ge)(desired, observed),
+		...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_14__/* .otherEtcdNotes */ .Ge)(desired, observed),
 		...destroyedNotes(observed),
 	];
-	const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__/* .riskWarnings */ .f0)(desired, host))];
+	const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_14__/* .riskWarnings */ .f0)(desired, host))];
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I, desired, observed, firstStartHosts: hosts, skipsVerify: false }),
-		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .describeCluster */ .K$)(desired)}`,
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_12__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_11__/* .NO_WORK */ .I, desired, observed, firstStartHosts: hosts, skipsVerify: false }),
+		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .describeCluster */ .K$)(desired)}`,
 		units: hosts.map(({ member, host }) => ({
 			member: member.name,
-			firstStartText: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(withRealToken, member, host),
-			text: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForExistingMember */ .$9)(withRealToken, member, host, observed.cluster),
+			firstStartText: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_7__/* .unitForFirstStart */ .qs)(withRealToken, member, host),
+			text: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_7__/* .unitForExistingMember */ .$9)(withRealToken, member, host, observed.cluster),
 		})),
 		...(notes.length > 0 && { notes }),
 		...(warnings.length > 0 && { warnings }),
 	};
 };
 const destroyedNotes = ({ hosts }) => {
-	const destroyed = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_18__/* .firstDestroyedMember */ .O)(hosts);
+	const destroyed = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_19__/* .firstDestroyedMember */ .O)(hosts);
 	return destroyed
 		? [
-			`cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_19__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas the restore operation brings it back`,
+			`cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas the restore operation brings it back`,
 		]
 		: [];
 };
 const hasFormedCluster = (desired, observed) => observed.cluster !== undefined ||
-	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member).service.activeState === 'active');
+	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member).service.activeState === 'active');
 
 
 /***/ }),
@@ -1906,18 +1860,20 @@ YC: function() { return /* binding */ hasRetiredUnit; },
 fh: function() { return /* binding */ stoppedEtcdEvidence; },
 mH: function() { return /* binding */ FINDING_KINDS; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
 var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70640);
-var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(88738);
+var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(88738);
 var _state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
-var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
-var _unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47837);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34321);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98872);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78332);
+var _unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47837);
+
 
 
 
@@ -1943,17 +1899,17 @@ const FINDING_KINDS = {
 const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .ourMemberHoldsData */ .fm)(host);
 const layoutInUnit = (desired, host) => {
 	// Without `migrateLayout`, only our own unit is read. With all inputs unset, the unit's values apply.
-	const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .presentMemberOn */ .pX)({}, host);
+	const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_8__/* .presentMemberOn */ .pX)({}, host);
 	if (present === undefined)
 		return desired.layout;
 	const { isLogInWalDir, ...layout } = desired.layout;
-	return { ...layout, ...(0,_unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .retainedDirectories */ .qs)({ ...desired, unsetInputs: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .RETAINED_INPUTS */ .$A }, [present]) };
+	return { ...layout, ...(0,_unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_9__/* .retainedDirectories */ .qs)({ ...desired, unsetInputs: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .RETAINED_INPUTS */ .$A }, [present]) };
 };
 const classifyHost = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
 	const { dataDir } = desired.layout;
 	const marker = host.bootstrapMarker;
-	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .bootstrapMarker */ .Zn)(desired));
+	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .bootstrapMarker */ .Zn)(desired));
 	const evidence = (kind, clause, next) => ({
 		member: member.name,
 		kind,
@@ -1965,13 +1921,14 @@ const classifyHost = (desired, observed, member) => {
 			return evidence('member', `holds the data of an etcd member in ${dataDir}`);
 		if (hasOurMarker)
 			return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`);
-		const markerInputs = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .describeMarker */ .M4)(marker);
+		const markerInputs = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .describeMarker */ .M4)(marker);
 		return evidence('other-bootstrap', `holds data in ${dataDir} from an unfinished bootstrap that was started with ${markerInputs}`);
 	}
-	const { process, adopted } = host;
-	// The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
-	if (adopted) {
-		const clause = `has ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(adopted.layout)}, but no log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(adopted.layout)}`;
+	const { process } = host;
+	const { foundLayout } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_6__/* .installationOn */ .ae)(host);
+	// These directories were read from its unit, so its data cannot be elsewhere.
+	if (foundLayout) {
+		const clause = `has ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(foundLayout)}, but no log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(foundLayout)}`;
 		return host.service.activeState === 'active'
 			? evidence('unlinked', `${clause}, although it runs`)
 			: evidence('lost', clause);
@@ -1984,7 +1941,7 @@ const classifyHost = (desired, observed, member) => {
 	}
 	// Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
 	const { cluster } = observed;
-	const wasRemoved = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const wasRemoved = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_7__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	const lostWal = wasRemoved ? undefined : describeLostWal(desired, member, host);
 	if (lostWal !== undefined)
 		return evidence('lost', lostWal);
@@ -2030,7 +1987,7 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
 	return undefined;
 };
 const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .stoppedOtherEtcds */ .$A) => {
-	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
 	const [first] = conflicts;
 	const clause = conflicts.map((other) => other.clause).join('; and ');
 	return first && { member: member.name, kind: 'foreign', next: first.next, clause };
@@ -2074,20 +2031,21 @@ q5: function() { return /* binding */ multipleCnFindings; },
 t9: function() { return /* binding */ peerNameOn; },
 yA: function() { return /* binding */ isNameRejected; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
-var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-var _state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
-var _state_present_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(78332);
-var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
-var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62218);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77559);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(729);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
+var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78332);
+var _step_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(55409);
+var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(62218);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2108,44 +2066,45 @@ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__
 
 
 
+
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
-	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
-	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject);
+	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_10__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(subject);
 };
-const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz) || []);
+const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz) || []);
 const isNameRejected = (host, hosts) => {
 	const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
 	const rejects = (other) => allowedNamesOn(other).length > 0 &&
-		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
-	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .peerCaOn */ .U$)(other));
+		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .peerCaOn */ .U$)(other));
 	return others.every(rejects) && others.some(trusts);
 };
-const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz) ?? '';
+const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz) ?? '';
 const withAllowedNames = (desired, value) => ({
 	...desired,
 	etcd: {
 		...desired.etcd,
-		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz, value }],
+		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
 const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	// A bootstrap restarts all its members at once, so it needs no intermediate step.
 	const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
-	if (runDesired.operation !== 'deploy' || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(runDesired) || isBootstrap)
+	if (runDesired.operation !== 'deploy' || !(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterPolicy */ .Zt)(runDesired).setsCertificate || isBootstrap)
 		return undefined;
 	const members = hostsOfMembers(hosts);
 	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)];
 	if (allowedNow.length === 0 && allowedAtEnd === '')
 		return undefined;
-	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowed, name));
+	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsName */ .i4)(allowed, name));
 	// An intermediate step never allows a name that is rejected now.
 	const namesInUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAllowedNow);
 	const allowedMeanwhile = (...names) => allowedAtEnd === '' || allowedNow.length === 0
 		? ''
-		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
-	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
-		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowedAtEnd, name));
+		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
+	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
+		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsName */ .i4)(allowedAtEnd, name));
 		return areAllAllowedAtEnd
 			? undefined
 			: { kind: 'renew', desired: withAllowedNames(runDesired, allowedMeanwhile()) };
@@ -2154,16 +2113,16 @@ const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	if (subject === undefined)
 		return undefined;
 	const withOldSubject = { ...runDesired, certificates: { ...runDesired.certificates, subject } };
-	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject))) };
+	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(subject))) };
 };
 const interimSubject = ({ certificates }, members, isAllowedNow) => {
 	const subjects = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
-		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(text, ca.text)))
-		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_9__/* .subjectOfCertificate */ .Xz)(file) ?? [])
-		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSubject */ .jj)(subject).length === 0);
+		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(text, ca.text)))
+		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_10__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_4__/* .checkSubject */ .jj)(subject).length === 0);
 	if (subjects[0])
-		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_8__/* .mostCommon */ .fA)(subjects, subjects[0]);
+		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .mostCommon */ .fA)(subjects, subjects[0]);
 	const allRestrictNames = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
 	const name = allRestrictNames ? allowedNamesOn(members[0])[0]?.split(',').find(isAllowedNow) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
@@ -2172,13 +2131,13 @@ const interimSubject = ({ certificates }, members, isAllowedNow) => {
 const explainCnChangeStep = (plan, { kind }, runDesired) => {
 	if (plan.kind === 'blocked')
 		return plan;
-	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
-	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_12__/* .onlyCleansUp */ ._E)(plan)) {
-		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz} that is not in their units`;
+	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
+	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_13__/* .onlyCleansUp */ ._E)(plan)) {
+		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(COMMON_NAMES_REFUSED, {
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)(COMMON_NAMES_REFUSED, {
 			findings: [
-				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
+				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
 			],
 		});
 	}
@@ -2191,64 +2150,64 @@ const describeName = (name) => (name === '' ? 'no common name' : `the common nam
 const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const asInputText = (flags) => flags.map(({ name, value }) => `--${name}=${value}`).join('\n');
 const adviceToAllow = (desired, value, purpose = '') => ({
-	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
-	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz],
+	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
+	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz],
 	advice: { set: { 'etcd-args': asInputText(withAllowedNames(desired, value).etcd.args) } },
 });
 const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired))
+	if (!(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterPolicy */ .Zt)(desired).setsCertificate)
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
-	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
-	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
+	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowed, name), {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsName */ .i4)(allowed, name), {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
 			...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
 			kind: 'peer-name-missing',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('certificate-subject'),
 			problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
 			...adviceToAllow(desired, '', `${EMPTY_VALUE_CAVEAT}; or give the subject a CN without a comma`),
 		}),
 	];
 };
 const adoptedPeerNameFindings = (desired, members) => {
-	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz);
+	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz);
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
-	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(requestedValue, name));
-	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject);
-	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
-	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsName */ .i4)(allowed, newName));
+	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsName */ .i4)(requestedValue, name));
+	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(desired.certificates.subject);
+	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
+	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsName */ .i4)(allowed, newName));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(rejectedNames.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(rejectedNames.length > 0, {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
-			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
+			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isRenamed && rejectingValue !== undefined, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(isRenamed && rejectingValue !== undefined, {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
-			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
-			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .NAME_LISTS_SINCE */ .DR} or later)`,
-			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz],
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('certificate-subject'),
+			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
+			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .NAME_LISTS_SINCE */ .DR} or later)`,
+			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
 const multipleCnFindings = (runDesired, target) => {
 	const { version } = target.release;
-	const allowed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(target) ? '' : requestedAllowedNames(target);
-	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(target.certificates.subject);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .supportsAllowedCnList */ .qb)(version), {
+	const allowed = (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterPolicy */ .Zt)(target).setsAllFlags ? requestedAllowedNames(target) : '';
+	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(target.certificates.subject);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .supportsAllowedCnList */ .qb)(version), {
 		kind: 'peer-name-list',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('version'),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-		...adviceToAllow(runDesired, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .BEST_PATCH */ .Gd['3.5']} or later with the present certificate-subject`),
+		...adviceToAllow(runDesired, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .BEST_PATCH */ .Gd['3.5']} or later with the present certificate-subject`),
 	});
 };
 const clientNameFindings = (desired, { hosts }) => {
@@ -2256,18 +2215,17 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired)
-		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz)
-		: requestedAllowedNames(desired);
+	const { setsAllFlags, setsCertificate } = (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterPolicy */ .Zt)(desired);
+	const requested = setsAllFlags ? requestedAllowedNames(desired) : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz);
 	const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
-	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(subject))];
-	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
-	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
+	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(setsCertificate, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .commonNameIn */ .cp)(subject))];
+	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
+	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
 		kind: 'client-named-like-members',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('client-certificates'),
-		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .IMPERSONATES_MEMBER */ .Sj}`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('client-certificates'),
+		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .IMPERSONATES_MEMBER */ .Sj}`,
 		next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
-		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .ALLOWED_CN */ .Dz],
+		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_11__/* .ALLOWED_CN */ .Dz],
 	}));
 };
 
@@ -2282,15 +2240,15 @@ AQ: function() { return /* binding */ expiredCaAdvice; },
 ib: function() { return /* binding */ reviewReissuedCas; },
 nc: function() { return /* binding */ refusalOfExpiredCa; }
 });
-var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
-var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
-var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(41005);
-var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
-var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41005);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
 var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
 var _state_installation_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34321);
 
 
@@ -2312,10 +2270,10 @@ const casInUse = (host) => {
 	const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
 		if (!certificate || plainPorts.includes(port))
 			return [];
-		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_2__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
+		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
 		if (ca === undefined)
 			return [];
-		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .bundleContains */ ._g)(caPem, ca.pem))
+		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem))
 			return { ca, path: caPath, isInCaFile: true };
 		// To plan a run's later steps, the planner simulates the hosts after the earlier ones. A certificate that
 		// is yet to be issued then has the field `names` and only a stand-in text, so its chain is not reported.
@@ -2323,31 +2281,31 @@ const casInUse = (host) => {
 	});
 	return [...new Map(found.map((one) => [one.path + one.ca.pem, one])).values()];
 };
-const describeCaInUse = ({ ca, path }, now) => `the CA certificate ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(ca.subject)} in ${path} ${ca.notAfter < now ? 'expired' : 'expires'} at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatTimestamp */ .Ey)(ca.notAfter)}`;
+const describeCaInUse = ({ ca, path }, now) => `the CA certificate ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(ca.subject)} in ${path} ${ca.notAfter < now ? 'expired' : 'expires'} at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(ca.notAfter)}`;
 const refusalOfExpiredCa = (desired, { hosts, cluster }, now) => {
 	const members = hosts.filter(({ hasMemberData }) => hasMemberData);
-	// A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if
-	// etcd-deploy installed it, because a restart then replaces its CA file.
-	if (members.length === 1 && (cluster !== undefined || !members.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)))
+	// A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if a
+	// restart replaces its CA file.
+	if (members.length === 1 && (cluster !== undefined || (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(members[0]).setsCa))
 		return undefined;
 	const findings = members.map((host) => expiredCaFindings(desired, host, now));
 	if (findings.some(({ length }) => length === 0))
 		return undefined;
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blockedIfAny */ .mV)("the members' CA has expired", findings.flat());
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blockedIfAny */ .mV)("the members' CA has expired", findings.flat());
 };
 const expiredCaFindings = ({ layout }, host, now) => casInUse(host)
 	.filter(({ ca, isInCaFile }) => isInCaFile && ca.notAfter < now)
 	.map((used) => ({
 	kind: 'issuer-not-trusted',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(host.member),
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member),
 	problem: describeCaInUse(used, now),
-	next: host.adopted
-		? `reissue that CA with the same name and key and set ca-cert to it; then stop ${host.adopted.layout.serviceName} on all hosts, replace the expired certificate in ${used.path} on each, and deploy again`
-		: expiredCaAdvice(layout.serviceName, used.path),
+	next: (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsCa
+		? expiredCaAdvice(layout.serviceName, used.path)
+		: `reissue that CA with the same name and key and set ca-cert to it; then stop ${(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOn */ .Ob)(host, layout).serviceName} on all hosts, replace the expired certificate in ${used.path} on each, and deploy again`,
 }));
 const expiredCaAdvice = (serviceName, caPath) => `stop ${serviceName} on all hosts, replace ${caPath} on each with ca-cert, and run again`;
 const reviewReissuedCas = ({ certificates: { caPem, renewBeforeMs } }, host, renewed, now) => {
-	const outdated = casInUse(host).filter(({ ca, path }) => !renewed.includes(path) && (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem), now) !== ca);
+	const outdated = casInUse(host).filter(({ ca, path }) => !renewed.includes(path) && (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== ca);
 	const isDue = ({ ca }) => ca.notAfter.getTime() - now.getTime() < renewBeforeMs;
 	const toFinding = (used) => ({
 		kind: 'adopted-ca-differs',
@@ -2431,15 +2389,16 @@ __webpack_require__.d(__webpack_exports__, {
 R: function() { return /* binding */ checkTrust; },
 u: function() { return /* binding */ hasOtherIssuer; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
-var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
-var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41005);
-var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-var _outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17247);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(3455);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
+var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(41005);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _outdated_ca_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(17247);
 
 
 
@@ -2449,71 +2408,72 @@ var _outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17247);
 
 
 
-const signingCas = ({ caPem, issuerPem, caChange }) => issuerPem ?? (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
+
+const signingCas = ({ caPem, issuerPem, caChange }) => issuerPem ?? (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_2__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
 const hasOtherIssuer = (certificates, { files }) => {
 	const file = files.serverCertificate;
 	// A certificate with `names` is one that an earlier step of this run will have issued.
 	if (file === undefined || 'names' in file)
 		return false;
-	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .issuerIn */ .NM)(file.text, signingCas(certificates)) === undefined && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(file.text, certificates.caPem));
+	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .issuerIn */ .NM)(file.text, signingCas(certificates)) === undefined && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(file.text, certificates.caPem));
 };
 const checkTrust = (desired, allHosts, now) => {
 	const { certificates, layout } = desired;
 	const wantedCas = certificates.caPem;
 	const hosts = allHosts.filter((host) => !isDownWithForeignCa(host, allHosts));
 	const presentCas = hosts.map(({ files }) => files.ca?.text ?? '');
-	const inOurLayout = hosts.filter(({ member: name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name }).adopted === undefined);
-	const isCaChanging = wantedCas !== '' && !inOurLayout.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wantedCas));
+	const inOurLayout = hosts.filter(({ member: name }) => (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOf */ .US)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .layoutOf */ .aH)(desired, { name })).setsCa);
+	const isCaChanging = wantedCas !== '' && !inOurLayout.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wantedCas));
 	const issuer = certificates.issuerPem ?? wantedCas;
-	const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .bundleContains */ ._g)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
+	const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .bundleContains */ ._g)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
 	const rejectedHosts = hosts.filter(({ files }) => {
 		const leaf = files.peerCertificate?.text ?? '';
 		// A certificate that no member trusts now is no worse off afterwards.
-		return isCaChanging && presentCas.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, wantedCas);
+		return isCaChanging && presentCas.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(leaf, wantedCas);
 	});
 	const acceptedCas = removedButAccepted(desired, inOurLayout, now);
-	const droppedCas = isCaChanging ? presentCas.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(ca, wantedCas)) : [];
-	const lockedOut = droppedCas.filter((one) => !acceptedCas.some(({ ca }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .isSameCa */ .Rj)(ca, one)));
+	const droppedCas = isCaChanging ? presentCas.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .casMissingFrom */ .A0)(ca, wantedCas)) : [];
+	const lockedOut = droppedCas.filter((one) => !acceptedCas.some(({ ca }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .isSameCa */ .Rj)(ca, one)));
 	return {
 		mayRenew,
 		// Members that reject each other cannot be restarted one at a time with another CA file.
 		remedy: haveAllIssuersExpired(hosts, now)
-			? `the members' CA has expired: ${(0,_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__/* .expiredCaAdvice */ .AQ)(layout.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca)}`
+			? `the members' CA has expired: ${(0,_outdated_ca_js__WEBPACK_IMPORTED_MODULE_8__/* .expiredCaAdvice */ .AQ)(layout.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).ca)}`
 			: 'set ca-cert and ca-key to a CA that all members trust',
 		findings: rejectedHosts.map(({ member }) => ({
 			kind: 'ca-still-in-use',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member),
 			problem: 'its certificate comes from a CA that is not in ca-cert: members that have read the new CA would reject it, and the others reject certificates from the new CA',
 			next: 'put both the old and the new CA in ca-cert and deploy once; then take the old one out again, so that the change pauses until you have prepared the clients and set ca-rotation to finish',
 		})),
 		notes: rejectedHosts.length > 0
 			? []
-			: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(lockedOut)).map((name) => `clients with a certificate from ${name} are rejected once their member is restarted`),
+			: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_2__/* .writeBundle */ .Mf)(lockedOut)).map((name) => `clients with a certificate from ${name} are rejected once their member is restarted`),
 		removedCaWarnings: [...new Set(acceptedCas.map(describeStillAccepted))],
 		nextIssuer: certificates.caChange === undefined && inOurLayout.some((host) => hasOtherIssuer(certificates, host))
-			? (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)(signingCas(certificates)).join(' or ')
+			? (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .caNames */ .Rn)(signingCas(certificates)).join(' or ')
 			: undefined,
 	};
 };
 const removedButAccepted = ({ certificates: { caPem, caChange } }, hosts, now) => {
 	// Until the last step of a rotation, `caPem` includes the old CAs.
-	const remainingCas = (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
-	return hosts.flatMap(({ files: { ca: file } }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(file?.text ?? '', remainingCas)
-		.map((ca) => ({ ca, above: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .trustedCasAbove */ .qf)(ca, file?.text ?? '', remainingCas) }))
+	const remainingCas = (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_2__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
+	return hosts.flatMap(({ files: { ca: file } }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .casMissingFrom */ .A0)(file?.text ?? '', remainingCas)
+		.map((ca) => ({ ca, above: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .trustedCasAbove */ .qf)(ca, file?.text ?? '', remainingCas) }))
 		.filter(({ ca, above }) => above.length > 0 && ca.notAfter > now));
 };
 const describeStillAccepted = ({ ca, above }) => {
-	const parents = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(above)).join(' and ');
-	return (`removing ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .formatName */ .nD)(ca.subject)} does not lock out its clients, because members accept every CA below ${parents}; ` +
+	const parents = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_2__/* .writeBundle */ .Mf)(above)).join(' and ');
+	return (`removing ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_4__/* .formatName */ .nD)(ca.subject)} does not lock out its clients, because members accept every CA below ${parents}; ` +
 		`to lock them out, set ca-cert to a new intermediate CA alone, without ${parents}, and deploy with ca-rotation: finish`);
 };
 const haveAllIssuersExpired = (hosts, now) => {
-	const issuers = hosts.flatMap(({ files }) => (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__/* .chainExpiry */ .Vm)(files.peerCertificate?.text ?? '', files.ca?.text ?? '')?.ca ?? []);
+	const issuers = hosts.flatMap(({ files }) => (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_5__/* .chainExpiry */ .Vm)(files.peerCertificate?.text ?? '', files.ca?.text ?? '')?.ca ?? []);
 	return issuers.length > 0 && issuers.every(({ notAfter }) => notAfter < now);
 };
 const isDownWithForeignCa = (host, hosts) => {
 	const others = hosts.filter((other) => other !== host);
-	const accepts = ({ files }, leaf) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf.files.peerCertificate?.text ?? '', files.ca?.text ?? '');
+	const accepts = ({ files }, leaf) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(leaf.files.peerCertificate?.text ?? '', files.ca?.text ?? '');
 	return (host.service.activeState !== 'active' &&
 		host.files.ca !== undefined &&
 		others.some((other) => other.service.activeState === 'active') &&
@@ -2534,18 +2494,16 @@ __webpack_require__.d(__webpack_exports__, {
 
 var advised_command = __webpack_require__(81367);
 var cluster_desired = __webpack_require__(90672);
-var observed_host = __webpack_require__(49427);
+var layout_policy = __webpack_require__(74133);
 var observed = __webpack_require__(96556);
 var version = __webpack_require__(98898);
 var src_text = __webpack_require__(48992);
-var differences = __webpack_require__(52851);
 var blocked = __webpack_require__(81199);
 var ca_summary = __webpack_require__(61067);
 var certificates_trust = __webpack_require__(22618);
 var checks_environment = __webpack_require__(42204);
 var links = __webpack_require__(19180);
 var surplus_members = __webpack_require__(76481);
-var text_diff = __webpack_require__(29529);
 var plan_findings = __webpack_require__(77913);
 var plan_kind = __webpack_require__(93095);
 var plan = __webpack_require__(48720);
@@ -2589,7 +2547,6 @@ var change = __webpack_require__(58699);
 var finish_turns = __webpack_require__(96265);
 var planned_work = __webpack_require__(32459);
 var planners = __webpack_require__(27191);
-var adopted = __webpack_require__(56266);
 var member_list = __webpack_require__(98872);
 var versions = __webpack_require__(80572);
 var known_changes = __webpack_require__(7726);
@@ -2631,13 +2588,10 @@ var summary = __webpack_require__(66844);
 
 
 
-
-
-
 const limitWithoutQuorum = (change) => ({
 	...change,
 	restartCauses: new Map(),
-	rewritesUnit: false,
+	unitFiles: [],
 	renewalReasons: change.isCertRejected ? change.renewalReasons : [],
 });
 const describeCurrentCluster = ({ desired, observed, limit: { rollout } }) => {
@@ -2746,7 +2700,7 @@ const planQuorumRepair = (assessment) => {
 		}),
 		...(0,summary/* summariseChange */.N)({ clusterId, changes, restarting: [], upgrade: undefined }),
 		notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
-		units: plannedUnits(changes),
+		units: changes.map(({ unit }) => unit),
 	};
 };
 const NO_QUORUM = 'the cluster has no quorum until these members are back';
@@ -2801,7 +2755,7 @@ const planAllowedChange = (assessment) => {
 		enablesDowngrade: enablesDowngrade(assessment),
 		skipsVerify: false,
 	});
-	const units = plannedUnits(changes);
+	const units = changes.map(({ unit }) => unit);
 	const common = {
 		clusterId: clusterId || undefined,
 		...notesAndWarnings(assessment, stages, upgrade),
@@ -2810,11 +2764,7 @@ const planAllowedChange = (assessment) => {
 	};
 	if ((0,plan_kind/* onlyFinishesEarlierWork */.Dl)(stages))
 		return { ...planWithoutChanges(assessment, { stages, units }), ...common };
-	const files = changes
-		.filter(({ rewritesUnit }) => rewritesUnit)
-		.flatMap(({ host, unit, adoptedDropIn }) => adoptedDropIn && (0,adopted/* isAdopted */.YP)(host)
-		? (0,differences/* dropInFileChanges */.Qk)(host, unit, adoptedDropIn.config)
-		: (0,text_diff/* unitChange */.ZX)(desired, host, unit));
+	const files = changes.flatMap(({ unitFiles }) => unitFiles);
 	return {
 		kind: 'ready',
 		stages,
@@ -2836,7 +2786,9 @@ const planAllowedChange = (assessment) => {
 };
 const notesAndWarnings = (assessment, stages, upgrade) => {
 	const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment;
-	const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member));
+	const inOurLayout = changes
+		.map(({ member }) => member)
+		.filter((member) => (0,layout_policy/* policyOf */.US)((0,cluster_desired/* layoutOf */.aH)(desired, member)).setsAllFlags);
 	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
 	const { clientEffects, ...behaviorChanges } = (0,known_changes/* knownChangesFor */.Q)(desired, observed, assessment.restarting);
 	const oldWal = (0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, upgrade);
@@ -2867,7 +2819,7 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 		...(0,ca_summary/* caWarnings */.e_)(desired, laterTargets, observed.hosts, assessment.trust),
 		...assessment.trust.removedCaWarnings,
 		...environment.warnings,
-		...observed.hosts.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* staysInForeignLayout */.m)(desired, host))),
+		...observed.hosts.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, !(0,layout_policy/* policyAfter */.ro)(desired, host).setsAllFlags)),
 		...changes.flatMap((member) => member.warnings),
 		...((0,stage/* membersIn */.Jp)(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
 		...inOurLayout.flatMap((member) => (0,links/* proxyWarnings */.cc)(desired, observed, member)),
@@ -2882,7 +2834,6 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 const mayRestoreQuorum = (changes) => changes.some(({ isCertRejected }) => isCertRejected) ||
 	(changes.some(({ renewalReasons }) => renewalReasons.length > 0) &&
 		changes.some(({ toolInstallReasons }) => toolInstallReasons.length > 0));
-const plannedUnits = (changes) => changes.map(({ member, unit, adoptedDropIn }) => ({ member: member.name, text: unit, ...adoptedDropIn }));
 const membershipFindings = (desired, observed) => observed.cluster === undefined
 	? []
 	: (0,member_list/* membershipDifferences */.j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed-member'
@@ -2904,10 +2855,10 @@ __webpack_require__.d(__webpack_exports__, {
 f: function() { return /* binding */ memberChange; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(90672);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-var _message_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(9568);
+var _message_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(9568);
 var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
 var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
 var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
@@ -2919,12 +2870,14 @@ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
 var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80889);
 var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(89757);
 var _differences_differences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(30612);
-var _differences_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(6784);
-var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(56266);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7234);
-var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(65644);
-var _state_versions_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80572);
+var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(29529);
+var _differences_unit_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(6784);
+var _findings_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(77913);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(56266);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(7234);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(65644);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(80572);
+
 
 
 
@@ -2948,21 +2901,21 @@ var _state_versions_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80572
 
 
 const memberChange = (desired, observed, member, context) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_18__/* .hostOf */ .w)(observed, member);
 	const { release } = desired;
-	const version = release.isRetained ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_18__/* .currentVersionOf */ .dd)(host, observed.cluster) : release.version;
-	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
-	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_15__/* .isAdopted */ .YP)(host)
+	const version = release.isRetained ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .currentVersionOf */ .dd)(host, observed.cluster) : release.version;
+	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
+	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_16__/* .isAdopted */ .YP)(host)
 		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
 		: changeInOurLayout(forMember, observed, member, context);
 	return release.isRetained ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_18__/* .hostOf */ .w)(observed, member);
 	const moves = moved.filter((entry) => entry.member.name === member.name);
 	const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name);
 	const isActive = host.service.activeState === 'active';
-	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_14__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_15__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
 	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_13__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'cluster',
 		unit,
@@ -2990,7 +2943,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	const renewsWithoutRestart = (isActive && keepsAddress) || waitsForPeers || startsWithNewCertificate;
 	const linkReasons = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .proxyReasons */ .qs)(desired, observed, member);
 	const restartCauses = new Map([
-		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_16__/* .movedReason */ .aE)],
+		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_17__/* .movedReason */ .aE)],
 		['release', restartReasons('release')],
 		['unit', restartReasons('unit')],
 		['ca', restartReasons('ca')],
@@ -3006,11 +2959,11 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	return {
 		member,
 		host,
-		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .isMemberDown */ .R)(observed, member),
+		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_18__/* .isMemberDown */ .R)(observed, member),
 		isCertRejected: replacesRejected && renewsWithoutRestart,
 		isLeader: status?.isLeader ?? false,
 		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .linksFixedByRestartOf */ .Zw)(desired, observed, member) : undefined,
-		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_18__/* .currentVersionOf */ .dd)(host, observed.cluster),
+		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .currentVersionOf */ .dd)(host, observed.cluster),
 		restartCauses,
 		fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),
 		toolInstallReasons: liveReasons('tools'),
@@ -3024,16 +2977,20 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 				? envFindings
 				: dropInFindings(host, restartReasons('flags'))),
 		],
-		unit,
-		rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
+		unit: { member: member.name, text: unit },
+		unitIfHeldBack: {
+			member: member.name,
+			text: restartCauses.has('unit') ? (host.service.unit?.text ?? '') : unit,
+		},
+		unitFiles: differences.some(({ aspect }) => aspect === 'unit') ? [(0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_14__/* .unitChange */ .ZX)(desired, host, unit)] : [],
 		warnings: [
 			...(needsRestart ? [] : envFindings).map(({ problem, next, advisedFlags }) => ({
 				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
 				advisedFlags,
 			})),
-			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, warning)),
+			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_21__/* .ofMember */ .mB)(member.name, warning)),
 		],
-		notes: [...renewal.notes, ...dropInNotes(desired, host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, note)),
+		notes: [...renewal.notes, ...dropInNotes(desired, host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_21__/* .ofMember */ .mB)(member.name, note)),
 	};
 };
 const writableUnitWarnings = ({ layout }, { service }) => {
@@ -3041,7 +2998,7 @@ const writableUnitWarnings = ({ layout }, { service }) => {
 	if (service.unit === undefined || service.loadState === 'masked')
 		return [];
 	const [{ mode, owner }, path] = [service.unit, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .giveToRootAdvice */ .l)(path)}`);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
 	const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .uncoveredSourceAddresses */ .$_)(host);
@@ -3058,7 +3015,7 @@ const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dr
 	}));
 const dropInNotes = ({ etcd }, { service: { dropIns = [] } }) => {
 	const precedence = etcd.systemdSettings?.length ? '; it takes precedence over systemd-settings' : '';
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is${precedence}`);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is${precedence}`);
 };
 const NO_MOVE_DURING_ROTATION = {
 	kind: 'new-address-not-in-certificate',
@@ -3299,22 +3256,20 @@ nx: function() { return /* binding */ refusalIfStepCannotPause; },
 xU: function() { return /* binding */ limitRollout; },
 yM: function() { return /* binding */ withEffectiveStopAfter; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
-var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
 var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-var _stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
-var _state_installation_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34321);
-var _state_versions_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80572);
+var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80572);
 /*
  * A staged rollout changes some members now, and the others in later runs. `stop-after` limits how many get
  * the requested version and settings. Hosts store no progress: each run counts the members that need no
  * restart, so repeating a run changes nothing.
  */
-
 
 
 
@@ -3353,7 +3308,7 @@ const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
 const countMissingFlags = ({ args }, { host }) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .currentFlags */ .T7)(host);
-	return args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, name) !== value).length;
+	return args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .lastFlag */ .p3)(settings, name) !== value).length;
 };
 const needsChange = ({ release, etcd }, change) => {
 	const { restartCauses, version, down } = change;
@@ -3362,7 +3317,7 @@ const needsChange = ({ release, etcd }, change) => {
 	return restartCauses.has('unit') || (restartCauses.size > 0 && !isStopped(change));
 };
 const inRolloutOrder = ({ release, etcd }, pending, spared) => {
-	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
+	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
 		Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
 		countMissingFlags(etcd, a) - countMissingFlags(etcd, b) ||
@@ -3370,37 +3325,33 @@ const inRolloutOrder = ({ release, etcd }, pending, spared) => {
 		Number(a.member.name === spared) - Number(b.member.name === spared));
 };
 const holdBack = (change) => {
-	const { host, restartCauses, adoptedDropIn } = change;
+	const { restartCauses, unitIfHeldBack } = change;
 	const startCauses = [...restartCauses].filter(([cause]) => isStopped(change) && ['process', 'certificate'].includes(cause));
 	return {
 		...change,
 		restartCauses: new Map(startCauses),
 		keepsVersion: true,
 		linksFixedByRestart: undefined,
-		...(adoptedDropIn && { adoptedDropIn: { flags: [] } }),
-		...(restartCauses.has('unit') && {
-			rewritesUnit: false,
-			// For a member that another tool installed, `unit` is our drop-in.
-			unit: (adoptedDropIn ? (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_4__/* .installationOn */ .ae)(host).dropInText : host.service.unit?.text) ?? '',
-		}),
+		unit: unitIfHeldBack,
+		...(restartCauses.has('unit') && { unitFiles: [] }),
 	};
 };
-const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
+const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
 	kind: 'member-down',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(change.member.name),
 	problem: 'is stopped, and lacks the binary or the unit to start without the requested change',
 	next: 'deploy the version that it ran before, without stop-after, then repeat the stages',
 });
 const heldOnNewerVersionWarnings = ({ release }, held) => {
-	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isDowngrade */ .qk)([version], release.version));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
+	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], release.version));
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
 	`stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
 		.filter(({ version }) => version !== '')
-		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(version, desired.release.version));
-	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngradeEnabled */ .tc)(observed)
+		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(version, desired.release.version));
+	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngradeEnabled */ .tc)(observed)
 		? differences.some((difference) => difference !== 0)
 		: differences.length > 0 && differences.every((difference) => difference > 0);
 	if (isDowngrading)
@@ -3408,21 +3359,19 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 	if (desired.tlsStep !== undefined)
 		return [cannotPauseFinding('a migration to TLS')];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('ca')), 'a change of the CA certificates'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(wanted.some(changesUrls), 'a change of addresses or ports'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('ca')), 'a change of the CA certificates'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(changesUrls), 'a change of addresses or ports'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
 	].map(cannotPauseFinding);
 };
 const changesUrls = ({ member, host, restartCauses }) => restartCauses.has('address') ||
 	(restartCauses.has('unit') && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .atAddressIn */ .nK)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host), member).clientUrl !== member.clientUrl);
-const changesAuthToken = (desired, { member, host, restartCauses, adoptedDropIn }) => {
+const changesAuthToken = (desired, { member, host, restartCauses }) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
 	if (!restartCauses.has('unit') || running === undefined)
 		return false;
-	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(running, 'auth-token');
-	const requested = adoptedDropIn
-		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
-		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
+	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .lastFlag */ .p3)(running, 'auth-token');
+	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .unitFlags */ .Qq)(desired, member) ?? [...running, ...desired.etcd.args], 'auth-token');
 	return (requested ?? 'simple') !== (present ?? 'simple');
 };
 const cannotPauseFinding = (change) => ({
@@ -3444,11 +3393,11 @@ const refusalIfStepCannotPause = (runDesired, observed, { stages, changesCommonN
 	if (runDesired.stopAfter === undefined)
 		return undefined;
 	// An interrupted move is finished whatever the inputs are.
-	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_9__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData);
+	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData);
 	return refusalOfPause([
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_9__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPauseFinding('a change of the layout')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(beginsMove, cannotPauseFinding('a move of the data')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(changesCommonName, cannotPauseFinding("a change of the members' common name")),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPauseFinding('a change of the layout')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(beginsMove, cannotPauseFinding('a move of the data')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(changesCommonName, cannotPauseFinding("a change of the members' common name")),
 	]);
 };
 
@@ -3609,6 +3558,7 @@ __webpack_require__.d(__webpack_exports__, {
 var advised_command = __webpack_require__(81367);
 var cluster_desired = __webpack_require__(90672);
 var clock = __webpack_require__(94196);
+var layout_policy = __webpack_require__(74133);
 var paths = __webpack_require__(5778);
 var sizes = __webpack_require__(49024);
 var flags = __webpack_require__(25813);
@@ -3625,12 +3575,15 @@ var checks_database = __webpack_require__(5792);
 var environment = __webpack_require__(42204);
 var settings_environment = __webpack_require__(53903);
 var service_settings = __webpack_require__(63074);
+var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
 /*
  * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
  * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
  * can keep running its cluster. `layout.adopted` is set if a member keeps another tool's unit and paths.
  */
+
+
 
 
 
@@ -3644,7 +3597,7 @@ const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }) => 
 	// sh/inspect/sync-times.sh measures fsync as that user. The measurement is optional unless a limit is set.
 	if (tasks.has('bootstrap') && maxFsyncMs !== undefined)
 		return true;
-	if (layout.adopted)
+	if (!(0,layout_policy/* policyOf */.US)(layout).setsDirectories)
 		return false;
 	// sh/install/directories.sh runs as that user in data directories that were taken over from another tool
 	// (`inheritsDirectories`), if non-root users can write to their parents (`exposedParents`).
@@ -3716,9 +3669,12 @@ const missingEtcdctlFinding = (etcdPath) => ({
 const etcdctlCheck = {
 	name: 'etcdctl for an adopted member',
 	blocks: ['restart', 'restore'],
-	find: ({ host: { adopted, process, binaries }, tasks }) => adopted && !binaries.etcdctl && (tasks.has('restore') || process)
-		? [missingEtcdctlFinding(adopted.program.path)]
-		: [],
+	find: ({ host, tasks }) => {
+		const { foreignBinary } = (0,installation/* installationOn */.ae)(host);
+		return foreignBinary && !host.binaries.etcdctl && (tasks.has('restore') || host.process)
+			? [missingEtcdctlFinding(foreignBinary.path)]
+			: [];
+	},
 };
 const SYSTEMD_NEEDS = {
 	// With an older systemd, the start times out at once.
@@ -3898,6 +3854,7 @@ var space = __webpack_require__(51075);
 
 
 
+
 const accountCheck = {
 	name: 'service user and group',
 	blocks: ['bootstrap', 'restart', 'start', 'renew', 'fix-files'],
@@ -3908,7 +3865,7 @@ const accountCheck = {
 		// A bootstrap creates the user.
 		if (!host.userExists)
 			return (0,findings/* when */.z)(!tasks.has('bootstrap'), missingUserFinding(user, dataDir));
-		if (host.account === undefined || layout.adopted)
+		if (host.account === undefined || !(0,layout_policy/* policyOf */.US)(layout).createsAccount)
 			return [];
 		const { uid, nameOfUid, groupExists } = host.account;
 		return [
@@ -4063,7 +4020,7 @@ const sharedCaFileCheck = {
 	blocks: ['restart'], // foreign-files.ts covers new members, together with their other files.
 	find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
 		const kubernetesFile = kubernetesCertificates.find((path) => (0,paths/* parentOf */.gN)(path) === layout.caDir);
-		if (kubernetesFile === undefined || layout.adopted || !files.ca || certificates.caPem === '')
+		if (kubernetesFile === undefined || !(0,layout_policy/* policyOf */.US)(layout).setsCa || !files.ca || certificates.caPem === '')
 			return [];
 		const [present, wanted] = [files.ca.text, certificates.caPem];
 		return (0,findings/* when */.z)((0,trust/* casMissingFrom */.A0)(present, wanted).length + (0,trust/* casMissingFrom */.A0)(wanted, present).length > 0, {
@@ -4236,12 +4193,13 @@ const isMemberHost = (observed, member) => {
 		: observed.cluster !== undefined && (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAddressesOf */ .m_)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText, member);
 };
 const directoriesInUse = (layout, host) => {
-	if (host.adopted)
+	const { foreignBinary, unitText } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host);
+	if (foreignBinary)
 		return {
-			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(host.adopted.program.path),
+			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(foreignBinary.path),
 			caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(host.files.serverCertificate?.path ?? ''),
 		};
-	const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths, } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_7__/* .installationOn */ .ae)(host).unitText);
+	const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(unitText);
 	return { binDir, caDir: hasOurTlsPaths ? caDir : layout.caDir };
 };
 const ourUnitsOn = (host) => [
@@ -4281,6 +4239,7 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 var desired = __webpack_require__(90672);
+var layout_policy = __webpack_require__(74133);
 var paths = __webpack_require__(5778);
 var trust = __webpack_require__(69818);
 var src_text = __webpack_require__(48992);
@@ -4372,6 +4331,7 @@ const runBeforeJoin = ({ conflicts, target, observed, stages }) => {
 
 
 
+
 const WRITES = {
 	'install-release': ['missing-tools', 'directories'],
 	'place-certificates': ['ca', 'pair', 'directories'],
@@ -4411,7 +4371,7 @@ const writesOfRejoin = ({ target, observed, now }, member) => {
 const conflictsOn = (planned, member, stages) => {
 	const { target, observed } = planned;
 	// Another tool's layout gets our files only in our own directories. members/copy-model.ts checks its joins.
-	if (target.layout.adopted)
+	if (!(0,layout_policy/* policyOf */.US)(target.layout).setsDirectories)
 		return [];
 	const rejoins = (0,stage/* membersIn */.Jp)(stages, 'force').some((survivor) => survivor !== member.name);
 	const writes = new Set(rejoins ? writesOfRejoin(planned, member) : plannedWrites(stages, member));
@@ -4744,24 +4704,22 @@ qs: function() { return /* binding */ proxyReasons; },
 x1: function() { return /* binding */ coversAddress; }
 });
 /* unused harmony export unreachedPeers */
-var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(52718);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
-var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
-var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
-var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
-var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
-var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-var _pki_verify_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81151);
-var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77251);
-var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
-var _state_installation_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(34321);
-
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(52718);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14839);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52787);
+var _pki_issue_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(79863);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69818);
+var _pki_verify_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81151);
+var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77251);
+var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(34321);
 
 
 
@@ -4784,11 +4742,11 @@ const hasUnusableCertificate = (host, hosts, now) => {
 	if (handshake?.kind === 'broken' || keyPairError !== undefined)
 		return true;
 	const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
-	const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
-	const { plainPorts, usesPeerPair } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .installationOn */ .ae)(host);
+	const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_4__/* .readCertificate */ .w$)(file?.text ?? ''));
+	const { plainPorts, usesPeerPair } = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .installationOn */ .ae)(host);
 	const isUnused = (port) => plainPorts.includes(port);
 	// An expired server certificate also takes the member out of service.
-	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!isUnused('client'), serverCert)];
+	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('client'), serverCert)];
 	if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
 		return true;
 	if (!usesPeerPair)
@@ -4798,68 +4756,68 @@ const hasUnusableCertificate = (host, hosts, now) => {
 		return true;
 	if (isUnused('peer'))
 		return false;
-	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock))
+	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_9__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock))
 		return true;
 	const certificatePem = certificate?.text ?? '';
 	// A certificate for the wrong addresses counts only if every host trusts its CA. Otherwise the member's own
 	// CA file may be wrong, and a new certificate would not help.
-	const isTrusted = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificatePem, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .peerCaOn */ .U$)(other));
+	const isTrusted = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(certificatePem, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(other));
 	if (coversNoOwnAddress(host, peerCert) && hosts.every((other) => !other.files.ca || isTrusted(other)))
 		return true;
 	// The CAs that a process trusts are unknown if its CA file is missing or has changed since its start.
 	// Assume that it trusts the certificate, so that only problems unrelated to the CA count.
-	const caPems = hosts.map((other) => other.files.ca === undefined || !(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .installationOn */ .ae)(other).peerCa || other.process?.caChangedSince
+	const caPems = hosts.map((other) => other.files.ca === undefined || !(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .installationOn */ .ae)(other).peerCa || other.process?.caChangedSince
 		? peerCert.pem
-		: (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .peerCaOn */ .U$)(other));
+		: (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(other));
 	const usages = requiredPeerUsages(host, hosts);
-	return (0,_pki_verify_js__WEBPACK_IMPORTED_MODULE_7__/* .whyAllPeersReject */ .Mc)({ certificatePem, usages }, caPems, clocks) !== undefined;
+	return (0,_pki_verify_js__WEBPACK_IMPORTED_MODULE_8__/* .whyAllPeersReject */ .Mc)({ certificatePem, usages }, caPems, clocks) !== undefined;
 };
 const CERTIFICATE_UNUSABLE = {
 	kind: 'certificate-unusable',
 	problem: 'its certificate has expired, does not match its key, or is accepted by no member',
 	next: 'run deploy, which renews it without a restart',
-	advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .DEPLOY_FIRST_ADVICE */ .kN,
+	advice: _plan_js__WEBPACK_IMPORTED_MODULE_10__/* .DEPLOY_FIRST_ADVICE */ .kN,
 };
 const requiredPeerUsages = (host, hosts) => {
-	if (!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
-		return _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .MEMBER_USAGES */ .y;
+	if ((0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsCertificate)
+		return _pki_issue_js__WEBPACK_IMPORTED_MODULE_6__/* .MEMBER_USAGES */ .y;
 	const peers = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData);
-	const isVerified = peers.length > 0 && peers.every((peer) => (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_12__/* .peerCaOn */ .U$)(peer) !== '');
-	const flags = (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host);
-	return isVerified && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)(flags, 'peer') ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .peerCertificateUsages */ .Iz)(flags) : [];
+	const isVerified = peers.length > 0 && peers.every((peer) => (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(peer) !== '');
+	const flags = (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartFlags */ .VP)(host);
+	return isVerified && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .listensOnlyPlain */ .tD)(flags, 'peer') ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .peerCertificateUsages */ .Iz)(flags) : [];
 };
-const coversAddress = ({ x509 }, address) => ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isIpAddress */ .oX)(address) ? x509.checkIP(address) : x509.checkHost(address)) !== undefined;
+const coversAddress = ({ x509 }, address) => ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isIpAddress */ .oX)(address) ? x509.checkIP(address) : x509.checkHost(address)) !== undefined;
 const coversNoOwnAddress = (host, certificate) => {
 	// `names` marks a certificate that an earlier step has yet to issue, whose text is only a placeholder.
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) || 'names' in (host.files.peerCertificate ?? {}))
+	if (!(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsAddresses || 'names' in (host.files.peerCertificate ?? {}))
 		return false;
-	const urls = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host)?.urls('initial-advertise-peer-urls', 'listen-peer-urls', 'advertise-client-urls');
-	const names = (urls ?? []).map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .urlHostname */ .ry)(url)));
+	const urls = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host)?.urls('initial-advertise-peer-urls', 'listen-peer-urls', 'advertise-client-urls');
+	const names = (urls ?? []).map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .urlHostname */ .ry)(url)));
 	return names.length > 0 && !names.some((name) => coversAddress(certificate, name));
 };
 const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
-	const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
-	return (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_4__/* .splitSansByKind */ .DS)(rejectedFrom).ips.filter((address) => !ips.includes(address));
+	const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_4__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
+	return (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_5__/* .splitSansByKind */ .DS)(rejectedFrom).ips.filter((address) => !ips.includes(address));
 };
 const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
 const unreachedPeers = (desired, observed, member) => {
-	const { connectedPeerIds } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	const { connectedPeerIds } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
 	if (connectedPeerIds === undefined || observed.cluster === undefined)
 		return [];
 	const { members: listed, statuses } = observed.cluster;
 	const isUp = ({ name }) => statuses?.some((status) => status.member === name) ??
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, { ...member, name }).service.activeState === 'active';
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, { ...member, name }).service.activeState === 'active';
 	return desired.members.filter((other) => {
 		const id = listed.find(({ name }) => name === other.name)?.id;
 		return other.name !== member.name && id !== undefined && isUp(other) && !connectedPeerIds.includes(id);
 	});
 };
 const peerProxyVariable = (observed, member, others) => {
-	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
-	const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) ?? [];
+	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+	const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .processVariables */ .vO)(environment)) ?? [];
 	return others.flatMap(({ peerUrl }) => {
 		const port = Number(/:(\d+)$/.exec(peerUrl)?.[1]);
-		return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_16__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
+		return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_15__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
 	})[0];
 };
 const proxyReasons = (desired, observed, member) => {
@@ -4869,11 +4827,11 @@ const proxyReasons = (desired, observed, member) => {
 	const proxy = peerProxyVariable(observed, member, unreached);
 	return proxy === undefined
 		? []
-		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`];
+		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`];
 };
 const linksFixedByRestartOf = (desired, observed, member) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member));
-	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member));
+	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .listensForPeersOf */ .OJ)(settings, member))
 		return 'both-ways';
 	return proxyReasons(desired, observed, member).length > 0 ? 'outgoing' : undefined;
 };
@@ -4887,11 +4845,11 @@ const proxyWarnings = (desired, observed, member) => {
 		? 'it stays because keep-proxy is set'
 		: 'its next restart removes the variable';
 	return [
-		`${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${outlook}`,
+		`${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${outlook}`,
 	];
 };
 const linkFindings = (desired, observed, fixedByRestart, exempt = []) => {
-	const withUncoveredSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, { name })).length > 0, name));
+	const withUncoveredSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, { name })).length > 0, name));
 	const unreached = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
 	const isUnreached = (from, to) => unreached.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
@@ -4911,10 +4869,10 @@ const linkFindings = (desired, observed, fixedByRestart, exempt = []) => {
 			return [];
 		return {
 			kind: 'peer-link-missing',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(name),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(name),
 			problem: `has no outgoing connection to ${namesWithCommas(others)}`,
 			next: LINK_ADVICE,
-			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, { name })),
+			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, { name })),
 		};
 	});
 };
@@ -5954,7 +5912,7 @@ const searchCriteria = (desired, observed, explicit) => {
 
 /***/ }),
 
-/***/ 71900:
+/***/ 90653:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5972,11 +5930,9 @@ var upgrade_flags = __webpack_require__(75127);
 var peer_names = __webpack_require__(729);
 var hidden_edits = __webpack_require__(6651);
 var drop_in_text = __webpack_require__(50163);
-var foreign_start = __webpack_require__(55640);
-var state_adopted = __webpack_require__(56266);
+var installation = __webpack_require__(34321);
 var retained_args = __webpack_require__(47147);
 ;// CONCATENATED MODULE: ./src/plan/adopted/recorded-args.ts
-
 
 
 
@@ -5985,9 +5941,7 @@ const withRecordedArgs = (plan, runDesired, { hosts }) => {
 	if ((0,cluster_desired/* setsEtcdArgs */.FT)(runDesired.etcd))
 		return plan;
 	// A migration turns the flags of a drop-in into inherited ones, which `etcd-args` does not replace.
-	const inDropIns = (runDesired.migrateLayout ? [] : hosts)
-		.filter(state_adopted/* isAdopted */.YP)
-		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startConfigOf */.uk)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
+	const inDropIns = (runDesired.migrateLayout ? [] : hosts).flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,installation/* installationOn */.ae)(host).dropInText ?? '').args ?? []);
 	const withOtherFlags = (advice, advisedFlags) => {
 		const others = [...runDesired.etcd.args, ...inDropIns].filter(({ name }) => advisedFlags?.includes(name) === false);
 		if (others.length === 0)
@@ -6264,6 +6218,7 @@ const traceOfFormerCluster = (host, { snapshots }) => {
 
 var bootstrap_evidence = __webpack_require__(29733);
 var advised_command = __webpack_require__(81367);
+var layout_policy = __webpack_require__(74133);
 var paths = __webpack_require__(5778);
 var answers = __webpack_require__(51286);
 var cluster_version = __webpack_require__(98898);
@@ -6351,6 +6306,7 @@ var membership_change = __webpack_require__(93956);
 
 
 
+
 const findDataMoves = (desired, observed) => {
 	const { cluster } = observed;
 	if (cluster === undefined || desired.moveData !== true)
@@ -6358,8 +6314,8 @@ const findDataMoves = (desired, observed) => {
 	const to = { data: desired.layout.dataDir, wal: (0,paths/* walDirFlag */.iE)(desired.layout) };
 	const candidates = desired.members.flatMap((member) => {
 		const host = (0,state_hosts/* hostOf */.w)(observed, member);
-		// A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
-		const from = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted ? undefined : currentDirectories(host);
+		// The refusal for a member whose directories cannot move advises `layout: own`.
+		const from = (0,layout_policy/* policyOf */.US)((0,cluster_desired/* layoutOf */.aH)(desired, member)).setsDirectories ? currentDirectories(host) : undefined;
 		if (from === undefined || (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) === undefined)
 			return [];
 		const moves = movesBetween(from, to);
@@ -6632,6 +6588,7 @@ var differences_differences = __webpack_require__(30612);
 var raft_snapshots = __webpack_require__(55310);
 var stages_change = __webpack_require__(58699);
 var snapshot_host = __webpack_require__(5878);
+var adopted = __webpack_require__(56266);
 var old_unit = __webpack_require__(28903);
 var obstacles = __webpack_require__(72142);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/inconsistent-members.ts
@@ -6641,14 +6598,15 @@ var obstacles = __webpack_require__(72142);
 
 
 
+
 const inconsistentMemberFindings = ({ members }, observed) => {
 	const foreign = members.flatMap((member) => {
 		const host = (0,state_hosts/* hostOf */.w)(observed, member);
-		const { adopted } = host;
+		const { foundLayout } = (0,installation/* installationOn */.ae)(host);
 		const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? [];
-		if (adopted === undefined || (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy' || urls.length === 0)
+		if (foundLayout === undefined || (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy' || urls.length === 0)
 			return [];
-		return { name: member.name, unit: (0,paths/* unitName */.Cq)(adopted.layout), ports: [...new Set(urls.map(cluster_member/* portOf */.HM))] };
+		return { name: member.name, unit: (0,paths/* unitName */.Cq)(foundLayout), ports: [...new Set(urls.map(cluster_member/* portOf */.HM))] };
 	});
 	const areAlike = foreign.every((one) => foreign.every(({ unit, ports }) => unit === one.unit && ports.some((port) => one.ports.includes(port))));
 	const descriptions = foreign.map(({ name, unit, ports }) => `${name} has ${unit} and ${ports.join(' or ')}`);
@@ -6745,8 +6703,8 @@ const planLayoutRestarts = (target, observed, now) => {
 		}),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
 		quorum: quorumCheck.quorum,
-		units: changes.map(({ member, unit }) => ({ member: member.name, text: unit })),
-		files: changes.map(({ host, unit }) => (0,text_diff/* unitChange */.ZX)(target, host, unit)),
+		units: changes.map(({ unit }) => unit),
+		files: changes.flatMap(({ unitFiles }) => unitFiles),
 		notes: [...new Set(changes.flatMap(({ notes }) => notes))],
 		warnings: changes.flatMap(({ warnings }) => warnings),
 	};
@@ -6754,7 +6712,7 @@ const planLayoutRestarts = (target, observed, now) => {
 const withServiceUser = (host) => ({ ...host, userExists: true });
 const planLayoutChange = (target, observed, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w)(observed, member);
-	if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
+	if (!(0,adopted/* isAdopted */.YP)(host) || host.destination === undefined)
 		return undefined;
 	const { destination } = host;
 	const unit = (0,differences_unit/* unitForExistingMember */.$9)(target, member, host, observed.cluster);
@@ -6783,8 +6741,9 @@ const planLayoutChange = (target, observed, member, now) => {
 			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks }),
 			...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
 		],
-		unit,
-		rewritesUnit: true,
+		unit: { member: member.name, text: unit },
+		unitIfHeldBack: { member: member.name, text: host.service.unit?.text ?? '' },
+		unitFiles: [(0,text_diff/* unitChange */.ZX)(target, host, unit)],
 		notes: (0,plan_findings/* when */.z)(!(0,obstacles/* keepsTlsFiles */.xA)(target, host), describeCertificates(target)),
 		warnings: (0,old_unit/* oldUnitWarnings */.Z_)(host, target.layout, unit),
 	};
@@ -6813,10 +6772,8 @@ var tls_steps = __webpack_require__(14780);
 var new_address = __webpack_require__(78604);
 var addresses = __webpack_require__(52718);
 var in_force = __webpack_require__(87357);
-var added_tls = __webpack_require__(38451);
 var retained_inputs = __webpack_require__(47837);
 ;// CONCATENATED MODULE: ./src/plan/phases/parts.ts
-
 
 
 
@@ -6922,16 +6879,19 @@ const targetFor = (isApplied, desired, observed) => {
 	return ['addresses', 'members', 'directories', 'release'].reduce(reset, desired);
 };
 const inCurrentLayout = (desired, { hosts }) => {
-	const adopted = hosts.filter(state_adopted/* isAdopted */.YP);
-	const [template] = adopted;
+	const found = hosts.flatMap((host) => {
+		const layout = (0,installation/* installationOn */.ae)(host).foundLayout;
+		return layout ? { host, layout } : [];
+	});
+	const [template] = found;
 	if (template === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
 		return undefined;
 	const { inherited, clearsArgs, systemdSettings, areSystemdSettingsRetained, ...etcd } = desired.etcd;
-	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template));
+	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, (found.find(({ host }) => host.member === member.name) ?? template).host));
 	const appliesNow = (input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
 	return withCurrent('layout', desired, {
-		layout: template.adopted.layout,
-		adoptedLayouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
+		layout: template.layout,
+		adoptedLayouts: Object.fromEntries(found.map(({ host, layout }) => [host.member, layout])),
 		unsetInputs: cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => !appliesNow(input)),
 		etcd: { ...etcd, args: [] },
 		release: { ...desired.release, version: '' },
@@ -6940,7 +6900,7 @@ const inCurrentLayout = (desired, { hosts }) => {
 	});
 };
 const withCurrentListeners = (member, host) => {
-	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
+	const settings = (0,installation/* nextStartFlags */.VP)(host);
 	const withSchemeInUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
 	const { listen, ...withoutListen } = member;
 	// Behind NAT, `listen=` says how to reach the member.
@@ -7067,115 +7027,12 @@ const changeMembers = (input) => {
 var unmanaged = __webpack_require__(23351);
 var outdated_ca = __webpack_require__(17247);
 var authentication = __webpack_require__(16905);
-var choose_cluster = __webpack_require__(51394);
-var search = __webpack_require__(29292);
-var installation = __webpack_require__(34321);
-;// CONCATENATED MODULE: ./src/plan/members/adopted-limits.ts
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const MIGRATE_FIRST_TEXT = 'deploy with the old address and ports and with layout set to own, then change them';
-const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster';
-const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
-const describePortMismatch = ({ explicitLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], explicitLayout.peerPort) &&
-	fitsPort([member.clientUrl, ...current.clientUrls], explicitLayout.clientPort)
-	? undefined
-	: `at ${member.peerUrl} and ${member.clientUrl}`;
-const describeUnadoptedMismatch = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
-	// A unit without data is ignored: it may belong to a package that was never used.
-	const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
-	const { configFile } = settings ?? {};
-	if (configFile?.isRead === false && !(0,search/* inputsImplyLayoutMigration */.B)(desired, observed.hosts))
-		return `at the URLs in ${configFile.source}, which are not those of the inputs`;
-	const current = (0,settings_settings/* atAddressIn */.nK)(settings, member);
-	const urls = [current.peerUrl, current.clientUrl];
-	const differsFromRequested = (url, index) => (0,cluster_member/* withScheme */.GV)(url, 'https') !== [member.peerUrl, member.clientUrl][index];
-	// With any of these inputs, members with TLS migrate to etcd-deploy's unit, which has the new URLs.
-	const isMigratedByInputs = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input));
-	// An etcd with plain HTTP on loopback was started by a package, and is not a member.
-	const hasOtherUrls = urls.every((url) => url.startsWith('https:'))
-		? !isMigratedByInputs && urls.some(differsFromRequested)
-		: urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,choose_cluster/* isLocalUrl */.Lr)(url) && differsFromRequested(url, at));
-	return hasOtherUrls ? `at ${urls.join(' and ')}` : undefined;
-};
-const otherUrlFindings = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
-	const current = (0,current_member/* currentMemberOn */.Pv)(host);
-	if (current?.managedBy !== 'other-tool')
-		return [];
-	const mismatch = (0,state_adopted/* isAdopted */.YP)(host)
-		? describePortMismatch(desired, member, current)
-		: describeUnadoptedMismatch(desired, observed, member);
-	// Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
-	const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,cluster_member/* isPlainUrl */.Aj)(url));
-	const canMigrate = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* canMigrateLayout */._o)(host);
-	return (0,plan_findings/* when */.z)(mismatch !== undefined, {
-		kind: 'adopted-at-other-urls',
-		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
-		problem: `another tool has set up its ${(0,paths/* unitName */.Cq)((0,installation/* layoutOn */.Ob)(host, desired.layout))} ${mismatch}`,
-		next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
-		...(canMigrate && { advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }),
-	});
-};
-const refusalOfAdoptedChange = (desired, observed) => {
-	const isAdoptedCluster = observed.hosts.some(state_adopted/* isAdopted */.YP);
-	const urlFindings = desired.members
-		.filter((member) => !isAdoptedCluster || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w)(observed, member)))
-		.flatMap((member) => otherUrlFindings(desired, observed, member));
-	// If no cluster was adopted and only some hosts have another etcd, other checks report it.
-	if (urlFindings.length >= (isAdoptedCluster ? 1 : desired.members.length))
-		return (0,blocked/* blocked */.Z5)(ADOPTED_LAYOUT_SUMMARY, { findings: urlFindings });
-	if (!isAdoptedCluster)
-		return undefined;
-	// A single member on loopback is exempt: a drop-in is enough to open it to peers.
-	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, listEntry }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
-		!(0,moved_members/* changesOnlyScheme */.NV)({ member, listEntry }) &&
-		!(listEntry.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
-	// `offlineData` is read only if the cluster has no quorum.
-	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member);
-	const forceBlocker = survivor && (0,state_adopted/* whyNotForceable */.ZA)(survivor);
-	const findings = [
-		...moved.map(({ member, listEntry }) => ({
-			kind: 'adopted-member-moves',
-			about: (0,plan_plan/* aboutMembers */.zp)(member.name),
-			problem: `holds the data of ${listEntry.name}, which is listed at ${listEntry.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-			...((0,state_adopted/* canAllMigrateLayout */.P)(observed.hosts)
-				? { next: MIGRATE_FIRST_TEXT, advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }
-				: {
-					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${listEntry.id} --peer-urls=${member.peerUrl}`}`,
-				}),
-		})),
-		...(survivor && forceBlocker
-			? [
-				{
-					kind: 'adopted-not-forceable',
-					about: (0,plan_plan/* aboutMembers */.zp)(survivor.member),
-					problem: `cannot be started with force-new-cluster under its adopted unit, because ${forceBlocker}`,
-					next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
-				},
-			]
-			: []),
-	];
-	return (0,blocked/* blockedIfAny */.mV)(ADOPTED_LAYOUT_SUMMARY, findings);
-};
-
+var adopted_limits = __webpack_require__(29333);
 var checks_addresses = __webpack_require__(96881);
 var state_survivors = __webpack_require__(19018);
 var start_at_new_address = __webpack_require__(68107);
 ;// CONCATENATED MODULE: ./src/plan/recovery/cannot-start.ts
+
 
 
 
@@ -7224,12 +7081,13 @@ const unwritableDataFindings = ({ dataDir, walDir }, { member, inaccessibleData 
 };
 const addressFindings = (host) => {
 	const missing = missingAddresses(host);
-	const sourceAdvice = host.adopted && !host.files.peerCertificate
+	const { setsAddresses } = (0,layout_policy/* policyOn */.Gn)(host);
+	const sourceAdvice = !(0,installation/* installationOn */.ae)(host).usesPeerPair
 		? ''
 		: `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`;
-	const moveAdvice = host.adopted && !(0,state_adopted/* canMigrateLayout */._o)(host)
+	const moveAdvice = !setsAddresses && !(0,adopted/* canMigrateLayout */._o)(host)
 		? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
-		: `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`;
+		: `${setsAddresses ? '' : 'deploy with layout set to own, and '}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`;
 	return (0,plan_findings/* when */.z)(missing.length > 0, {
 		kind: 'address-lost',
 		about: (0,plan_plan/* aboutMembers */.zp)(host.member),
@@ -7257,6 +7115,7 @@ const missingAddresses = (host) => host.hasMemberData && host.service.activeStat
 
 
 
+
 const addressesAreUsable = ({ runDesired, observed }) => stepIfPlanned((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(runDesired, observed)), runDesired);
 const containersStayUnchanged = ({ runDesired, observed }) => {
 	const planned = (0,unmanaged/* planContainers */.s4)(runDesired, observed);
@@ -7266,14 +7125,14 @@ const caIsValid = ({ runDesired, observed, now }) => stepIfPlanned((0,outdated_c
 const tlsIsPossible = ({ runDesired, observed, now }) => stepIfPlanned((0,tls_steps/* refusalOfTls */.NV)(runDesired, observed, now), runDesired);
 const adoptedClusterIsComplete = unlessLayoutComesFirst(({ currentLayoutDesired, observed }) => stepIfPlanned((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(currentLayoutDesired, observed), currentLayoutDesired));
 const membersCanStart = ({ currentLayoutDesired, observed }) => stepIfPlanned(refusalIfCannotStart(currentLayoutDesired, observed), currentLayoutDesired);
-const layoutAllowsRequest = unlessLayoutComesFirst(({ runDesired, observed }) => stepIfPlanned(refusalOfAdoptedChange(runDesired, observed), runDesired));
+const layoutAllowsRequest = unlessLayoutComesFirst(({ runDesired, observed }) => stepIfPlanned((0,adopted_limits/* refusalOfAdoptedChange */.N)(runDesired, observed), runDesired));
 const dataIsConsistent = ({ currentLayoutDesired, observed }) => stepIfPlanned((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(currentLayoutDesired, observed), currentLayoutDesired);
 const addressesCanChange = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned((0,new_address/* refusalOfAddressChange */.W3)(currentLayoutDesired, observed, addressChanges), currentLayoutDesired);
 const dataIsInPlace = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned(refusalWithoutMoveData(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), currentLayoutDesired);
 const withPeerNamesChecked = (step, runDesired, observed, cnChangeStep) => {
 	if (runDesired.operation !== 'deploy' || step.plan.kind === 'blocked')
 		return step;
-	const precedesMigration = runDesired.migrateLayout && step.target.adoptedLayouts;
+	const precedesMigration = runDesired.migrateLayout && !(0,layout_policy/* clusterPolicy */.Zt)(step.target).setsCertificate;
 	const findings = [
 		...(0,common_name/* peerNameFindings */.W8)(runDesired, observed),
 		...(precedesMigration ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
@@ -7845,7 +7704,7 @@ const planFirstRollback = (desired, observed, now) => {
 			snapshotOn: (0,stages_change/* snapshotBeforeRestarts */.cu)(snapshotOn),
 			skipsVerify: true,
 		}),
-		units: [{ member: name, text: change.unit, ...change.adoptedDropIn }],
+		units: [change.unit],
 		quorum: {
 			voters,
 			quorum,
@@ -7953,6 +7812,7 @@ var summary = __webpack_require__(66844);
 
 
 
+
 const planRejectedCertificatesFirst = (requested, observed, now) => {
 	const members = requested.members.filter((member) => isVoterWithData(observed, member));
 	const listed = observed.cluster?.members ?? members;
@@ -7973,7 +7833,7 @@ const isVoterWithData = (observed, member) => {
 };
 const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const { cluster, networks } = observed;
-	if (cluster === undefined || networks === undefined || (0,cluster_desired/* isAdoptedCluster */.k_)(requested))
+	if (cluster === undefined || networks === undefined || !(0,layout_policy/* clusterPolicy */.Zt)(requested).setsCertificate)
 		return undefined;
 	// This step removes no member, so it drops the two inputs that ask for removals.
 	const { leaving, prune, ...inputs } = requested;
@@ -8000,7 +7860,7 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, hosts, now);
-	const noOtherWork = { rewritesUnit: false, fileFixReasons: [], toolInstallReasons: [] };
+	const noOtherWork = { unitFiles: [], fileFixReasons: [], toolInstallReasons: [] };
 	const changes = desired.members
 		.map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
 		.filter((change) => isUrgent(change) && change.findings.length === 0)
@@ -8783,6 +8643,7 @@ var digest = __webpack_require__(29453);
 var forecast = __webpack_require__(51738);
 var dropped_flags = __webpack_require__(92369);
 var settings_environment = __webpack_require__(53903);
+var foreign_start = __webpack_require__(55640);
 var service_settings = __webpack_require__(63074);
 ;// CONCATENATED MODULE: ./src/plan/warnings/systemd-settings.ts
 
@@ -8816,7 +8677,9 @@ const withSystemdSettingsWarnings = (plan, desired, { hosts }) => {
 var flags_flags = __webpack_require__(25813);
 var unit = __webpack_require__(25427);
 var differences = __webpack_require__(52851);
+var added_tls = __webpack_require__(38451);
 ;// CONCATENATED MODULE: ./src/plan/warnings/open-peer-port.ts
+
 
 
 
@@ -8843,8 +8706,7 @@ const nameToAllow = (desired, { hosts }) => {
 		.map((host) => (desired.tls && (0,added_tls/* needsTlsFiles */.g0)(host) ? (0,added_tls/* withAddedTlsFiles */.lK)(host, desired) : host));
 	if (hosts.some(({ container }) => container !== undefined))
 		return '';
-	const allGetOurUnit = !desired.adoptedLayouts;
-	if (allGetOurUnit) {
+	if ((0,layout_policy/* clusterPolicy */.Zt)(desired).setsAllFlags) {
 		const [first] = desired.members;
 		const flags = (0,flags_flags/* memberFlags */.mR)((0,cluster_desired/* desiredFor */.ER)(desired, first), first);
 		const isFlagSet = (flag) => (0,cluster_desired/* lastFlag */.p3)(flags, flag) !== undefined ||
@@ -8858,7 +8720,7 @@ const nameToAllow = (desired, { hosts }) => {
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
 		const hasNoConflictingFlag = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
 		// A layout can be migrated if clients and peers share their CAs, which is also what exposes the port.
-		const sharesCa = (0,state_adopted/* canMigrateLayout */._o)(host);
+		const sharesCa = (0,adopted/* canMigrateLayout */._o)(host);
 		return hasNoConflictingFlag && (worksInConfigFile || settings?.configFile === undefined) && sharesCa;
 	});
 	const [name = '', ...others] = new Set(members.map(common_name/* peerNameOn */.t9));
@@ -8867,7 +8729,6 @@ const nameToAllow = (desired, { hosts }) => {
 
 var weak_settings = __webpack_require__(34451);
 ;// CONCATENATED MODULE: ./src/plan/warnings/weaknesses.ts
-
 
 
 
@@ -8892,15 +8753,15 @@ const ourUnitWarnings = (desired, observed, member) => {
 };
 const weaknessesOfMember = (desired, observed, member) => {
 	const host = (0,state_hosts/* hostOf */.w)(observed, member);
-	// A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
-	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.migrateLayout)
-		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
+	const underDropIn = (0,differences/* settingsUnderDropIn */.uA)(desired, observed, member);
+	if (underDropIn)
+		return (0,weak_settings/* settingWarnings */.YI)(underDropIn);
 	const running = (0,settings_settings/* runningSettings */.t)(host);
 	// Members in containers are never changed, so they get no advice on inputs.
 	if (observed.hosts.some(({ container }) => container !== undefined))
 		return running ? (0,weak_settings/* settingWarnings */.YI)(running.knownFlags, /* isInContainer */ true) : [];
 	// A new member in another tool's layout copies the other members, which already get the warnings.
-	return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member);
+	return (0,layout_policy/* policyOf */.US)(desired.layout).setsAllFlags ? ourUnitWarnings(desired, observed, member) : [];
 };
 const withWeaknessWarnings = (plan, desired, observed) => {
 	if (desired.operation !== 'deploy')
@@ -9140,6 +9001,140 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 /***/ }),
 
+/***/ 29333:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+__webpack_require__.d(__webpack_exports__, {
+D: function() { return /* binding */ unlistedVoterFindings; },
+N: function() { return /* binding */ refusalOfAdoptedChange; }
+});
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
+var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(76481);
+var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
+var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(51394);
+var _locate_search_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(29292);
+var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68763);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(34321);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const MIGRATE_FIRST_TEXT = 'deploy with the old address and ports and with layout set to own, then change them';
+const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster';
+const fitsPort = (urls, port) => port === undefined || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .hasUrlWithPort */ .Ly)(urls, port);
+const describePortMismatch = ({ explicitLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], explicitLayout.peerPort) &&
+	fitsPort([member.clientUrl, ...current.clientUrls], explicitLayout.clientPort)
+	? undefined
+	: `at ${member.peerUrl} and ${member.clientUrl}`;
+const describeUnadoptedMismatch = (desired, observed, member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+	// A unit without data is ignored: it may belong to a package that was never used.
+	const settings = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMemberOn */ .Pv)(host)?.holdsData ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host) : undefined;
+	const { configFile } = settings ?? {};
+	if (configFile?.isRead === false && !(0,_locate_search_js__WEBPACK_IMPORTED_MODULE_6__/* .inputsImplyLayoutMigration */ .B)(desired, observed.hosts))
+		return `at the URLs in ${configFile.source}, which are not those of the inputs`;
+	const current = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atAddressIn */ .nK)(settings, member);
+	const urls = [current.peerUrl, current.clientUrl];
+	const differsFromRequested = (url, index) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .withScheme */ .GV)(url, 'https') !== [member.peerUrl, member.clientUrl][index];
+	// With any of these inputs, members with TLS migrate to etcd-deploy's unit, which has the new URLs.
+	const isMigratedByInputs = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .isInputSet */ .Zu)(desired, input));
+	// An etcd with plain HTTP on loopback was started by a package, and is not a member.
+	const hasOtherUrls = urls.every((url) => url.startsWith('https:'))
+		? !isMigratedByInputs && urls.some(differsFromRequested)
+		: urls.some((url, at) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isPlainUrl */ .Aj)(url) && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_5__/* .isLocalUrl */ .Lr)(url) && differsFromRequested(url, at));
+	return hasOtherUrls ? `at ${urls.join(' and ')}` : undefined;
+};
+const otherUrlFindings = (desired, observed, member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+	const current = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_9__/* .currentMemberOn */ .Pv)(host);
+	if (current?.managedBy !== 'other-tool')
+		return [];
+	const mismatch = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)(host)
+		? describePortMismatch(desired, member, current)
+		: describeUnadoptedMismatch(desired, observed, member);
+	// Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
+	const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isPlainUrl */ .Aj)(url));
+	const canMigrate = isPlain ? desired.tls === 'only' : !(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)(host) || (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .canMigrateLayout */ ._o)(host);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(mismatch !== undefined, {
+		kind: 'adopted-at-other-urls',
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
+		problem: `another tool has set up its ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_10__/* .layoutOn */ .Ob)(host, desired.layout))} ${mismatch}`,
+		next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
+		...(canMigrate && { advice: _plan_js__WEBPACK_IMPORTED_MODULE_7__/* .MIGRATE_LAYOUT_FIRST_ADVICE */ .z3 }),
+	});
+};
+const refusalOfAdoptedChange = (desired, observed) => {
+	const isAdoptedCluster = observed.hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP);
+	const urlFindings = desired.members
+		.filter((member) => !isAdoptedCluster || (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member)))
+		.flatMap((member) => otherUrlFindings(desired, observed, member));
+	// If no cluster was adopted and only some hosts have another etcd, other checks report it.
+	if (urlFindings.length >= (isAdoptedCluster ? 1 : desired.members.length))
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)(ADOPTED_LAYOUT_SUMMARY, { findings: urlFindings });
+	if (!isAdoptedCluster)
+		return undefined;
+	// A single member on loopback is exempt: a drop-in is enough to open it to peers.
+	const moved = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .findMovedMembers */ .Qh)(desired, observed).filter(({ member, listEntry }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).adopted &&
+		!(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .changesOnlyScheme */ .NV)({ member, listEntry }) &&
+		!(listEntry.peerUrls.every(_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_5__/* .isLocalUrl */ .Lr) && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_5__/* .isLocalUrl */ .Lr)(member.peerUrl)));
+	// `offlineData` is read only if the cluster has no quorum.
+	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member);
+	const forceBlocker = survivor && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .whyNotForceable */ .ZA)(survivor);
+	const findings = [
+		...moved.map(({ member, listEntry }) => ({
+			kind: 'adopted-member-moves',
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
+			problem: `holds the data of ${listEntry.name}, which is listed at ${listEntry.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
+			...((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .canAllMigrateLayout */ .P)(observed.hosts)
+				? { next: MIGRATE_FIRST_TEXT, advice: _plan_js__WEBPACK_IMPORTED_MODULE_7__/* .MIGRATE_LAYOUT_FIRST_ADVICE */ .z3 }
+				: {
+					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member update ${listEntry.id} --peer-urls=${member.peerUrl}`}`,
+				}),
+		})),
+		...(survivor && forceBlocker
+			? [
+				{
+					kind: 'adopted-not-forceable',
+					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(survivor.member),
+					problem: `cannot be started with force-new-cluster under its adopted unit, because ${forceBlocker}`,
+					next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
+				},
+			]
+			: []),
+	];
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blockedIfAny */ .mV)(ADOPTED_LAYOUT_SUMMARY, findings);
+};
+const unlistedVoterFindings = (desired, observed, { votersWithData }) => desired.prune || !observed.hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)
+	? []
+	: (votersWithData[0]?.members ?? [])
+		.filter((row) => !row.isLearner &&
+		!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .hasPeerAddress */ .l0)(row, peerUrl)))
+		.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_4__/* .surplusMemberFinding */ .wJ)(desired, observed, row));
+
+
+/***/ }),
+
 /***/ 47712:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -9166,9 +9161,9 @@ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require_
 var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29529);
 var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
 var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
 var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(34321);
 var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
 var _copy_model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35878);
 var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
@@ -9201,7 +9196,7 @@ const planSetup = (desired, observed, joiner) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
 	const chosen = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .chooseModelMember */ .vI)(desired, observed.hosts);
 	const model = chosen && (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .modelForHost */ .Pq)(desired, chosen, host);
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
+	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
 		return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
 	if (desired.layout.adopted === undefined)
 		return undefined;
@@ -9226,7 +9221,7 @@ const planSetup = (desired, observed, joiner) => {
 		findings: [
 			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .blankHostFindings */ .VA)(request),
 			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .unbindableFindings */ .Zf)(member, host, request.flags),
-			...(0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__/* .plainWildcardFindings */ .X)(member, request.flags, (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(model.host)),
+			...(0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__/* .plainWildcardFindings */ .X)(member, request.flags, (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartFlags */ .VP)(model.host)),
 			...missingUserFindings(desired, observed, installation),
 		],
 	};
@@ -9265,7 +9260,7 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 	// An interrupted run may have left the drop-in.
 	const units = host.adopted.units.filter(({ path }) => path !== paths.dropIn);
 	const adopted = { ...host.adopted, units };
-	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .startConfigOf */ .uk)({ ...host, adopted })
+	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)({ ...host, adopted })
 		.units.map(({ text }) => text)
 		.join('\n');
 	const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainValue */ .YJ)(value));
@@ -9317,8 +9312,8 @@ const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model
 };
 const wasUpgradedFrom = (release, { binaries, adopted }) => (0,_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .readDropIn */ .zO)(adopted.override.unitText ?? '').program !== undefined &&
 	(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .compareMinors */ .I2)(binaries.etcd?.version ?? '', release) === 1;
-const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_22__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host), 'peer-cert-file')) ||
-	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host), 'peer-auto-tls');
+const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_22__/* .lastFlag */ .p3)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartFlags */ .VP)(host), 'peer-cert-file')) ||
+	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartFlags */ .VP)(host), 'peer-auto-tls');
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
 const setupDifferences = ({ release }, { name }, { layout, installation }) => {
 	const listPaths = (files) => files.map(({ path }) => path).join(', ');
@@ -9385,7 +9380,7 @@ const membershipWarnings = (observed, change) => {
 	const { joining, leaving } = change;
 	const lacksAdoptedUnit = ({ name }) => !hosts.some(({ member, adopted }) => member === name && adopted);
 	const wildcards = wildcardWarnings(observed, change);
-	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP))
+	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP))
 		return wildcards;
 	const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((nameOrPath) => member !== 'etcd' && nameOrPath?.includes(member)));
 	return [
@@ -9677,25 +9672,27 @@ pA: function() { return /* binding */ membershipChange; },
 y9: function() { return /* binding */ endpointEffects; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-var _cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80658);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
-var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
-var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
-var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
-var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
-var _changes_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51766);
-var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
-var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
-var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
-var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
-var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+var _cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(80658);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74133);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(96556);
+var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
+var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(99422);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(29733);
+var _changes_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51766);
+var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
+var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(76481);
+var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98872);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(65644);
+
 
 
 
@@ -9717,25 +9714,25 @@ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(
 
 
 const hostRole = (desired, observed, cluster, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
-	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (host.hasMemberData)
 		return roleOfHostWithData(host, cluster, member, entryAtUrl);
 	// During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
-	const entry = entryAtUrl ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
-	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member);
-	const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(memberDesired, observed, member);
+	const entry = entryAtUrl ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
+	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, member);
+	const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .classifyHost */ .R)(memberDesired, observed, member);
 	// `bare`: the host has no etcd. `lost`: its unit requires a WAL that is gone.
 	const isEmpty = kind === 'bare' || kind === 'lost';
 	if (!isEmpty || host.process !== undefined)
 		return 'undetermined';
-	if ((0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
+	if ((0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
 		return 'undetermined';
 	// A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
 	const isDamaged = host.damaged !== undefined;
-	const hasLeftovers = (host.adopted !== undefined || isDamaged) && !host.dataDir.empty;
+	const hasLeftovers = (!(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__/* .policyOn */ .Gn)(host).setsDirectories || isDamaged) && !host.dataDir.empty;
 	// Leftover files are moved aside like the data of a removed member.
-	const replacement = hasLeftovers && { replaces: removedMember(_changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._) };
+	const replacement = hasLeftovers && { replaces: removedMember(_changes_js__WEBPACK_IMPORTED_MODULE_16__/* .UNKNOWN_MEMBER_ID */ ._) };
 	if (entry === undefined)
 		return { member, reason: 'it is not a member yet', ...replacement };
 	if (entry.isLearner && entry.name === '' && !isDamaged)
@@ -9748,9 +9745,9 @@ const hostRole = (desired, observed, cluster, member) => {
 	};
 };
 const isUnitOfCluster = (host, { members }) => {
-	const initialCluster = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
+	const initialCluster = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
 	const urls = initialCluster.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
-	return members.some((entry) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(entry, url)));
+	return members.some((entry) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .hasPeerAddress */ .l0)(entry, url)));
 };
 const UNFINISHED_JOIN = 'an earlier run added it and did not finish';
 const removedMember = (id) => ({ id, isListed: false, isVoter: false });
@@ -9774,7 +9771,7 @@ const roleOfHostWithData = (host, cluster, member, entry) => {
 		return { member, reason: `its data is damaged (${damaged})`, replaces: listedMember(entry) };
 	}
 	// A damaged WAL may not even show which member it belongs to.
-	const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
+	const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_16__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
 	// The ID in the data counts as removed if no listed member has it.
 	const removedId = owner ? undefined : (dataIdentity?.memberId ?? unreadableId);
 	if (entry?.isLearner === true) {
@@ -9786,7 +9783,7 @@ const roleOfHostWithData = (host, cluster, member, entry) => {
 	// bootstrapped again without this data, which must stay.
 	const hasNeverStarted = entry?.clientUrls.length === 0;
 	const isReplaceable = host.service.activeState !== 'active' && !hasNeverStarted;
-	if (removedId === undefined || !isReplaceable || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
+	if (removedId === undefined || !isReplaceable || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .isAheadOfCluster */ .j2)(host, cluster))
 		return entry === undefined ? 'undetermined' : 'already-member';
 	return entry === undefined
 		? { member, reason: oldDataReason, replaces: removedMember(removedId) }
@@ -9810,7 +9807,7 @@ const membershipChange = (desired, observed) => {
 		...newMembers.filter(({ addedId }) => addedId),
 		...newMembers.filter(({ addedId }) => !addedId),
 	];
-	const knownIds = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
+	const knownIds = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
 	const replacedIds = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
 	const surplus = cluster.members.filter(({ id }) => !knownIds.includes(id) && !replacedIds.includes(id));
 	const leaving = [
@@ -9826,14 +9823,14 @@ const membershipChange = (desired, observed) => {
 		findings: [
 			...(desired.prune === true
 				? []
-				: surplus.map((entry) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, entry))),
+				: surplus.map((entry) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_9__/* .surplusMemberFinding */ .wJ)(desired, observed, entry))),
 			...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
 		],
 	};
 };
 const wrongHostFindings = (observed, cluster, member) => {
-	const { dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
-	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const { dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (entry === undefined || dataIdentity === undefined || dataIdentity.memberId === entry.id)
 		return [];
 	const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId);
@@ -9843,20 +9840,20 @@ const wrongHostFindings = (observed, cluster, member) => {
 	return [
 		{
 			kind: 'leaving-host-has-other-data',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
-			problem: `is marked to leave, but its host holds the data of ${isOfThisCluster ? `${owner?.name} (${dataIdentity.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataIdentity.clusterId)}`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name),
+			problem: `is marked to leave, but its host holds the data of ${isOfThisCluster ? `${owner?.name} (${dataIdentity.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(dataIdentity.clusterId)}`,
 			next: 'check its line in hosts, especially ssh=',
 		},
 	];
 };
 const removalByLeave = (observed, cluster, member) => {
-	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (entry !== undefined) {
 		return [
 			{ ...listedState(observed, entry), member, reason: 'its line in hosts says leave', isInHosts: true },
 		];
 	}
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
 	const { hasMemberData, dataIdentity, service } = host;
 	const isOfThisCluster = dataIdentity
 		? dataIdentity.clusterId === cluster.clusterId
@@ -9864,12 +9861,12 @@ const removalByLeave = (observed, cluster, member) => {
 	if (!isOfThisCluster || !(hasMemberData || service.unitFileState === 'enabled'))
 		return [];
 	const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
-	const id = dataIdentity?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
+	const id = dataIdentity?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_16__/* .UNKNOWN_MEMBER_ID */ ._;
 	return [{ member, reason, id, isListed: false, isVoter: false, isServing: false, isInHosts: true }];
 };
 const removalByPrune = (observed, entry) => ({
 	...listedState(observed, entry),
-	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfListEntry */ .oi)(entry),
+	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOfListEntry */ .oi)(entry),
 	reason: 'it is not listed in hosts, and prune is true',
 	isInHosts: false,
 });
@@ -9877,33 +9874,33 @@ const listedState = (observed, entry) => ({
 	id: entry.id,
 	isListed: true,
 	isVoter: !entry.isLearner,
-	isServing: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, entry),
+	isServing: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_9__/* .isUp */ .ie)(observed, entry),
 });
 const refusalOfBootstrap = (desired, observed) => {
 	const findings = [
 		...leavingHostFindings(desired, observed),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(desired.prune === true, PRUNE_WITHOUT_CLUSTER),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.prune === true, PRUNE_WITHOUT_CLUSTER),
 	];
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
 };
 const PRUNE_WITHOUT_CLUSTER = {
 	kind: 'prune-without-cluster',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutInput */ .qj)('prune'),
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutInput */ .qj)('prune'),
 	problem: 'removes members of an existing cluster, but there is none on these hosts',
 	next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
 };
 const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatMap((member) => {
-	const evidence = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(desired, observed, member);
-	const traces = evidence.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(desired, observed, member) : evidence;
+	const evidence = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .classifyHost */ .R)(desired, observed, member);
+	const traces = evidence.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_6__/* .stoppedEtcdEvidence */ .fh)(desired, observed, member) : evidence;
 	// `marked`: the host has only the marker file of an unfinished bootstrap, and no data.
 	if (traces === undefined || traces.kind === 'marked')
 		return [];
 	return [
 		{
 			kind: 'leave-without-cluster',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name),
 			problem: `is marked to leave, and ${traces.clause}`,
-			next: `start etcd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+			next: `start etcd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
 		},
 	];
 });
@@ -9915,7 +9912,7 @@ const describeMembershipChange = (memberList, change) => {
 		...joining.map(() => 1),
 		...removedLast.map(voterChangeOnRemoval),
 	];
-	const voterCounts = voterChanges.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(memberList)]);
+	const voterCounts = voterChanges.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(memberList)]);
 	const fewest = Math.min(...voterCounts);
 	const replaced = joining.filter(({ replaces }) => replaces?.isListed);
 	const added = joining.filter(({ replaces }) => !replaces?.isListed);
@@ -9931,27 +9928,27 @@ const describeMembershipChange = (memberList, change) => {
 		summary: `${actions.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
 		quorum: {
 			voters: fewest,
-			quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(fewest),
-			tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(fewest),
+			quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .quorumOf */ .NI)(fewest),
+			tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .faultTolerance */ .c8)(fewest),
 			note: `${withoutRepeats(voterCounts).join(' -> ')} ${voterCounts.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
 		},
 	};
 };
-const endpointEffects = (memberList, { joining, leaving }) => (0,_cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_18__/* .describeEndpointChange */ .r)(memberList
+const endpointEffects = (memberList, { joining, leaving }) => (0,_cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_19__/* .describeEndpointChange */ .r)(memberList
 	.filter((row) => leaving.some(({ id }) => id === row.id))
 	.flatMap(({ clientUrls }) => clientUrls), joining.flatMap(({ member, replaces }) => (replaces?.isListed ? [] : member.clientUrl))).map((advice) => `the members' addresses change: ${advice}`);
 const voterChangeOnRemoval = ({ isVoter }) => (isVoter ? -1 : 0);
-const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_19__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
+const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
 const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
 const mustRestartFirst = (current, observed, change, moving) => {
 	const currentAmong = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
 	const staying = currentAmong(change.staying);
-	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
-		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksFixedByRestartOf */ .Zw)(current, observed, member) !== undefined ||
+	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
+		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksFixedByRestartOf */ .Zw)(current, observed, member) !== undefined ||
 		moving.some((entry) => entry.member.name === member.name);
 	if (currentAmong(change.joining.map(({ member }) => member)).length > 0)
 		return false;
-	return staying.some(needsRestart) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoneMemberUnreachable */ .V)(staying, observed);
+	return staying.some(needsRestart) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoneMemberUnreachable */ .V)(staying, observed);
 };
 const joiningFlags = (present, joining) => joining.map((_, index) => {
 	const members = [
@@ -10250,9 +10247,9 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 var cluster_addresses = __webpack_require__(52718);
-var cluster_desired = __webpack_require__(90672);
+var desired = __webpack_require__(90672);
+var layout_policy = __webpack_require__(74133);
 var cluster_member = __webpack_require__(16918);
-var observed_host = __webpack_require__(49427);
 var flags = __webpack_require__(25813);
 var in_force = __webpack_require__(87357);
 var settings_settings = __webpack_require__(42445);
@@ -10279,7 +10276,6 @@ const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => member
 	});
 }));
 
-var added_tls = __webpack_require__(38451);
 var adopted = __webpack_require__(56266);
 var hosts = __webpack_require__(7234);
 var installation = __webpack_require__(34321);
@@ -10309,12 +10305,11 @@ var new_address = __webpack_require__(78604);
 
 
 
-
 const routesFrom = ({ networks }, { name }) => networks?.find(({ member }) => member === name)?.routes ?? [];
 const withRetainedSourceAddresses = (requested, observed) => {
 	if (observed.networks === undefined)
 		return requested;
-	const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested);
+	const everyone = (0,desired/* stayingAndLeavingMembers */.KB)(requested);
 	const listedUrls = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls);
 	const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listedUrls].map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
 	const withSourceAddresses = (member) => {
@@ -10325,19 +10320,19 @@ const withRetainedSourceAddresses = (requested, observed) => {
 			? member
 			: { ...member, sources: [...new Set([...(member.sources ?? []), ...retained])] };
 	};
-	return (0,cluster_desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
+	return (0,desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
 };
 const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,installation/* installationOn */.ae)(host).unitText, member);
 const networkFindings = (desired, observed) => {
-	const staysAdopted = (member) => (0,observed_host/* staysInForeignLayout */.m)(desired, (0,hosts/* hostOf */.w)(observed, member));
-	const inOurLayout = desired.members.filter((member) => !staysAdopted(member));
+	const keepsAddresses = (member) => !(0,layout_policy/* policyAfter */.ro)(desired, (0,hosts/* hostOf */.w)(observed, member)).setsAddresses;
+	const inOurLayout = desired.members.filter((member) => !keepsAddresses(member));
 	const changing = inOurLayout.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w)(observed, member)));
 	const findingsFor = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
 	const hostFindings = [
 		...unresolvedNameFindings(desired, observed),
-		...findingsFor(desired.members.filter(staysAdopted), (member) => adoptedAddressFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
+		...findingsFor(desired.members.filter(keepsAddresses), (member) => adoptedAddressFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
 		...findingsFor(inOurLayout, (member) => localListenerFindings(desired, member)),
-		...findingsFor(desired.members, (member) => bindFindings(desired, member, (0,hosts/* hostOf */.w)(observed, member), staysAdopted(member))),
+		...findingsFor(desired.members, (member) => bindFindings(desired, member, (0,hosts/* hostOf */.w)(observed, member))),
 		...findingsFor(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
 	];
 	if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined)
@@ -10347,25 +10342,22 @@ const networkFindings = (desired, observed) => {
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
-		...((0,cluster_desired/* isAdoptedCluster */.k_)(desired)
-			? []
-			: findingsFor(inOurLayout, (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }))),
+		...findingsFor((0,layout_policy/* clusterPolicy */.Zt)(desired).setsCertificate ? inOurLayout : [], (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true })),
 	];
 };
-const bindFindings = (desired, member, host, staysAdopted) => {
+const bindFindings = (desired, member, host) => {
 	if (host.addresses === undefined || host.container !== undefined)
 		return [];
 	const startsAnew = desired.operation === 'restore' || !host.hasMemberData;
-	if (staysAdopted && (0,adopted/* isAdopted */.YP)(host)) {
+	if (!(0,layout_policy/* policyAfter */.ro)(desired, host).setsAddresses) {
 		const next = 'correct that with the tool that set it up, or give the host that address';
 		return startsAnew
-			? (0,addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* nextStartFlags */.VP)(host)).map((one) => ({ ...one, next }))
+			? (0,addresses/* unbindableFindings */.Zf)(member, host, (0,installation/* nextStartFlags */.VP)(host)).map((one) => ({ ...one, next }))
 			: [];
 	}
-	const getsAdoptedLayout = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted !== undefined;
-	if (getsAdoptedLayout || !(startsAnew || getsNewAddresses(member, host)))
+	if (!(startsAnew || getsNewAddresses(member, host)))
 		return [];
-	return (0,addresses/* unbindableFindings */.Zf)(member, host, (0,flags/* memberFlags */.mR)(desired, member));
+	return (0,addresses/* unbindableFindings */.Zf)(member, host, (0,flags/* unitFlags */.Qq)(desired, member) ?? []);
 };
 const listenFindings = (member, { addresses = [] }) => (0,findings/* when */.z)((0,cluster_addresses/* localAddress */.q8)(member) !== member.address && addresses.includes(member.address), {
 	kind: 'address-not-served',
@@ -10374,9 +10366,9 @@ const listenFindings = (member, { addresses = [] }) => (0,findings/* when */.z)(
 });
 const localListenerFindings = (desired, member) => {
 	const { localHttpListener, clientPort } = desired.etcd;
-	if (!localHttpListener || (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
+	if (!localHttpListener)
 		return [];
-	const conflict = (0,in_force/* socketsOf */.mg)((0,flags/* memberFlags */.mR)(desired, member), 'listen-client-urls').find(({ address, port }) => port === clientPort && ((0,in_force/* isEveryAddress */.SW)(address) || address === 'localhost'));
+	const conflict = (0,in_force/* socketsOf */.mg)((0,flags/* unitFlags */.Qq)(desired, member) ?? [], 'listen-client-urls').find(({ address, port }) => port === clientPort && ((0,in_force/* isEveryAddress */.SW)(address) || address === 'localhost'));
 	return (0,findings/* when */.z)(conflict !== undefined, {
 		kind: 'address-takes-loopback',
 		problem: `would listen on ${conflict?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
@@ -10413,6 +10405,7 @@ const sourceAddressFindings = (desired, observed, member, peers, { mayMove = fal
 };
 const describeRejection = ({ to, from }) => `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`;
 const joinSourceFindings = (desired, observed, existing, joining) => {
+	const { setsAllFlags, setsCertificate } = (0,layout_policy/* clusterPolicy */.Zt)(desired);
 	const tlsJoiners = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
 	const checkExisting = (member) => {
 		const host = (0,hosts/* hostOf */.w)(observed, member);
@@ -10420,13 +10413,13 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 		const route = rejectedRoute(observed, member, names, tlsJoiners);
 		// In an adopted cluster, new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const checksSource = (0,cluster_desired/* isAdoptedCluster */.k_)(desired)
-			? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
-			: !skipsSourceCheck(desired.etcd.args);
+		const checksSource = setsAllFlags
+			? !skipsSourceCheck(desired.etcd.args)
+			: Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? []);
 		if (route === undefined || names.length === 0 || !checksSource)
 			return [];
 		const finding = { kind: 'source-address-not-in-certificate', problem: describeRejection(route) };
-		if ((0,cluster_desired/* isAdoptedCluster */.k_)(desired))
+		if (!setsCertificate)
 			return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }];
 		const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining);
 		return [
@@ -10443,7 +10436,7 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 	};
 	return [
 		...existing.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkExisting(member))),
-		...((0,cluster_desired/* isAdoptedCluster */.k_)(desired) ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
+		...(setsCertificate ? joining : []).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
 	];
 };
 const adoptedAddressFindings = (member, host) => {
@@ -10460,7 +10453,7 @@ const adoptedAddressFindings = (member, host) => {
 	return (0,findings/* when */.z)(clauses.length > 0, {
 		kind: 'adopted-addresses-differ',
 		problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* canMigrateLayout */._o)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+		next: `write listen= and peer= as it runs now${(0,adopted/* canMigrateLayout */._o)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
 	});
 };
 
@@ -10784,8 +10777,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 var advised_command = __webpack_require__(81367);
 var cluster_desired = __webpack_require__(90672);
+var layout_policy = __webpack_require__(74133);
 var member = __webpack_require__(16918);
-var observed_host = __webpack_require__(49427);
 var cluster_observed = __webpack_require__(96556);
 var answers = __webpack_require__(51286);
 var cluster_version = __webpack_require__(98898);
@@ -10887,7 +10880,7 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
 		...staying.flatMap((member) => stayingMemberFindings((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member)),
-		...(newMembers.some((member) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
+		...(newMembers.some((member) => (0,layout_policy/* policyOf */.US)((0,cluster_desired/* layoutOf */.aH)(desired, member)).setsCa)
 			? existing.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)))
 			: []),
 		...(0,links/* linkFindings */.To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
@@ -11016,9 +11009,7 @@ const planMembers = (requested, observed, change, now) => {
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
 	// New members of an adopted cluster (one that another tool installed) each have their own paths.
-	const desired = layouts.length === 0
-		? target
-		: { ...target, adoptedLayouts: { ...target.adoptedLayouts, ...Object.fromEntries(layouts) } };
+	const desired = (0,cluster_desired/* withIndividualLayouts */.JA)(target, layouts);
 	const findings = [
 		...memberChangeFindings(desired, observed, {
 			...change,
@@ -11041,7 +11032,7 @@ const planMembers = (requested, observed, change, now) => {
 		...(0,plan_findings/* when */.z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
 			.map((member) => (0,hosts/* hostOf */.w)(observed, member))
-			.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* staysInForeignLayout */.m)(desired, host))),
+			.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, !(0,layout_policy/* policyAfter */.ro)(desired, host).setsAllFlags)),
 	];
 	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map((member) => ({
 		member,
@@ -11170,7 +11161,6 @@ var findings = __webpack_require__(77913);
 var outdated_list = __webpack_require__(45612);
 var neighbours = __webpack_require__(54374);
 var plan = __webpack_require__(48720);
-var added_tls = __webpack_require__(38451);
 var adopted = __webpack_require__(56266);
 var current_member = __webpack_require__(68763);
 var hosts = __webpack_require__(7234);
@@ -11266,7 +11256,6 @@ const adviseSeparateRuns = (desired, observed) => {
 
 
 
-
 const clusterObstacles = (desired, observed) => {
 	const { members } = desired;
 	const { members: listed = [], statuses = [] } = observed.cluster ?? {};
@@ -11309,7 +11298,7 @@ const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls
 		(0,cluster_member/* hasPeerAddress */.l0)(entry, peerUrl) &&
 		entry.clientUrls.some((url) => (0,cluster_member/* withScheme */.GV)(url, 'https') === clientUrl) &&
 		!((0,cluster_member/* hasPeerUrl */.Wc)(entry, peerUrl) && entry.clientUrls.includes(clientUrl)));
-const lacksCaFile = ({ adopted: { layout } }) => [(0,paths/* tlsFilePaths */.kT)(layout).ca, (0,paths/* peerCaPath */.yJ)(layout)].includes('');
+const lacksCaFile = (layout) => (0,paths/* caFilePaths */.d)(layout).includes('');
 const membershipObstacles = (desired, member, observed, separateRuns) => {
 	const { cluster } = observed;
 	const entry = cluster && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
@@ -11322,7 +11311,7 @@ const membershipObstacles = (desired, member, observed, separateRuns) => {
 	const advice = { set: { layout: '' } };
 	const host = (0,hosts/* hostOf */.w)(observed, member);
 	// A port with plain HTTP gets a CA from `tls`.
-	if ((0,adopted/* isAdopted */.YP)(host) && (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,added_tls/* nextStartFlags */.VP)(host)) : lacksCaFile(host))) {
+	if (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,installation/* nextStartFlags */.VP)(host)) : lacksCaFile((0,installation/* layoutOn */.Ob)(host, desired.layout))) {
 		const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both";
 		return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }];
 	}
@@ -11405,7 +11394,7 @@ const trustObstacles = (target, observed, host, destination) => {
 	const hasOurUnit = (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy';
 	const isNewIssuerTooEarly = certificates.rotation !== 'finish' && (0,certificates_trust/* hasOtherIssuer */.u)(certificates, host);
 	return [
-		...(0,findings/* when */.z)(!trustsCaCert && !lacksCaFile(host), {
+		...(0,findings/* when */.z)(!trustsCaCert && !lacksCaFile(host.adopted.layout), {
 			kind: 'layout-with-other-ca',
 			problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
 			...(hasOurUnit
@@ -11520,15 +11509,17 @@ sn: function() { return /* binding */ separateBinDir; },
 vD: function() { return /* binding */ etcdsOn; }
 });
 /* unused harmony export otherClustersOn */
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
-var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
-var _state_present_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78332);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
+var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
+var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
+
 
 
 
@@ -11539,7 +11530,7 @@ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__
 
 
 const readEtcd = (start, unit, hasOurUnit) => {
-	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(start);
+	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startSettings */ .Y_)(start);
 	if (settings === undefined)
 		return [];
 	const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls');
@@ -11547,12 +11538,12 @@ const readEtcd = (start, unit, hasOurUnit) => {
 		{
 			service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
 			hasOurUnit,
-			addresses: advertised.flatMap((url) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .splitListenUrl */ .Hv)(url) ?? []).map(({ host }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(host)),
+			addresses: advertised.flatMap((url) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .splitListenUrl */ .Hv)(url) ?? []).map(({ host }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .bareHost */ .n0)(host)),
 			clientPorts: settings.ports('listen-client-urls'),
 			peerPorts: settings.ports('listen-peer-urls'),
 			metricsPorts: settings.ports('listen-metrics-urls'),
-			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(start.argv[0] ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseExecStart */ .z2)(start.unitText ?? '')?.[0] ?? ''),
-			caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(settings.path('cert-file')),
+			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(start.argv[0] ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(start.unitText ?? '')?.[0] ?? ''),
+			caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(settings.path('cert-file')),
 			dataDir: settings.path('data-dir'),
 		},
 	];
@@ -11561,30 +11552,30 @@ const etcdsOn = ({ otherRunningEtcds, otherStoppedEtcds = [], }) => [
 	...otherRunningEtcds.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
 	...otherStoppedEtcds
 		.filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
-		.flatMap((etcd) => readEtcd(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
+		.flatMap((etcd) => readEtcd(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
 ];
 const otherClustersOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ service, peerPorts }) => service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort));
 const etcdsMatchingInputs = (desired, hosts, listEtcds = etcdsOn) => hosts
 	.flatMap(listEtcds)
-	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ address }) => addresses.includes(address)))
-	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort))
-	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort));
+	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ address }) => addresses.includes(address)))
+	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort))
+	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort));
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? [], destroyedOthers]
 	.flat()
 	.flatMap(({ serviceName, unitText }) => readEtcd({ argv: [], unitText }, `${serviceName}.service`, true));
 const findMatchingService = (desired, hosts) => {
-	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'peer-port');
+	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'peer-port');
 	const isDefaultInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
 		service.unitFileState === 'enabled' ||
-		(service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(service.unit.text))));
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name') || (isDefaultInUse && !isPortGiven))
+		(service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(service.unit.text))));
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'service-name') || (isDefaultInUse && !isPortGiven))
 		return undefined;
 	// Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
 	const matchingIn = (listEtcds) => etcdsMatchingInputs(desired, hosts, listEtcds).filter(({ service }) => isPortGiven || !/events/i.test(service));
 	const existing = matchingIn(etcdsOn);
 	const triesDestroyed = existing.length === 0 && !isDefaultInUse && desired.operation === 'restore';
 	const matches = triesDestroyed ? matchingIn(destroyedEtcdsOn) : existing;
-	const atDefaultPort = matches.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
+	const atDefaultPort = matches.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll));
 	const chosen = atDefaultPort.length > 0 ? atDefaultPort : matches;
 	const [service, ...others] = new Set(chosen.map((etcd) => etcd.service));
 	const isDestroyedDefault = triesDestroyed && service === desired.layout.serviceName;
@@ -11592,28 +11583,28 @@ const findMatchingService = (desired, hosts) => {
 	return isMatch ? service : undefined;
 };
 const peerPortOfServiceToRename = (desired, hosts) => {
-	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name'))
+	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'service-name'))
 		return undefined;
 	const notRenamed = hosts
 		.filter(({ service }) => service.loadState === 'not-found')
 		.map((host) => ({ ...host, otherStoppedEtcds: [] }));
 	// Members that are already renamed show the port, even if the inputs request other ports.
-	const [renamedMember] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
+	const [renamedMember] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
 	const hasRenamedPort = ({ hasOurUnit, peerPorts }) => hasOurUnit && peerPorts.some((port) => port === renamedMember?.peerPort);
 	if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort))
 		return renamedMember?.peerPort;
 	const isToRename = ({ hasOurUnit, service, peerPorts }) => (hasOurUnit || (desired.migrateLayout === true && service !== '')) &&
-		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
+		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
 	return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0];
 };
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
-const separateBinDir = (serviceName) => `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(serviceName)}/bin`;
+const separateBinDir = (serviceName) => `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .adoptedBinDir */ .e6)(serviceName)}/bin`;
 const freePathsAndPorts = (desired, hosts, assumesDefaultsTaken) => {
 	const { layout, etcd } = desired;
 	// Another tool's cluster may be the one that the user means. So it is avoided only if this cluster is
 	// clearly a second one: it has members that another tool set up, or is new and has a custom service name.
 	const isNew = hosts.every(({ service }) => service.loadState === 'not-found');
-	const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd');
+	const considersOtherTools = hosts.some((host) => !(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsDirectories) || (isNew && layout.serviceName !== 'etcd');
 	const otherClusters = hosts
 		.flatMap((host) => otherClustersOn(desired, host))
 		.filter(({ hasOurUnit }) => hasOurUnit || considersOtherTools);
@@ -11634,7 +11625,7 @@ const freePathsAndPorts = (desired, hosts, assumesDefaultsTaken) => {
 		...hosts.flatMap(({ listeners, otherRunningEtcds }) => listeners
 			.filter(({ pid }) => otherRunningEtcds.some((other) => other.pid === pid))
 			.map(({ port }) => port)),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(areDefaultsTaken, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(areDefaultsTaken, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .METRICS_PORT */ .Ip),
 	];
 	const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
 	const name = layout.serviceName;
@@ -11644,8 +11635,8 @@ const freePathsAndPorts = (desired, hosts, assumesDefaultsTaken) => {
 		caDir: freePath('caDir', separateCaDir(name)),
 		dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
 		metricsPort: otherClusters.length === 0
-			? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip
-			: ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...candidatePorts].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
+			? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .METRICS_PORT */ .Ip
+			: ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .METRICS_PORT */ .Ip, ...candidatePorts].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .METRICS_PORT */ .Ip),
 	};
 };
 const sharedDirectoryFindings = (desired, host, whose) => otherClustersOn(desired, host)
@@ -11670,36 +11661,38 @@ const sharedDirectoryFindings = (desired, host, whose) => otherClustersOn(desire
 __webpack_require__.d(__webpack_exports__, {
 Q: function() { return /* binding */ otherServiceFindings; }
 });
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
-var _state_current_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68763);
-var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70640);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+var _state_current_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68763);
+var _other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70640);
+
 
 
 
 
 
 const hasRequestedPorts = ({ etcd }, host) => {
-	const { clientUrls = [], peerUrls = [] } = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMemberOn */ .Pv)(host) ?? {};
-	return (host.adopted !== undefined ||
-		((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUrlWithPort */ .Ly)(clientUrls, etcd.clientPort) && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUrlWithPort */ .Ly)(peerUrls, etcd.peerPort)));
+	const { clientUrls = [], peerUrls = [] } = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_3__/* .currentMemberOn */ .Pv)(host) ?? {};
+	return (!(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsAddresses ||
+		((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUrlWithPort */ .Ly)(clientUrls, etcd.clientPort) && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUrlWithPort */ .Ly)(peerUrls, etcd.peerPort)));
 };
 const otherServiceFindings = (desired, member, host) => {
 	const { layout } = desired;
 	const keepsPorts = hasRequestedPorts(desired, host);
-	const sharesData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
+	const sharesData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
 	// A path inside a container is not that of the host.
 	const running = host.otherRunningEtcds.filter((other) => !keepsPorts || (!other.container && sharesData(other)));
-	const stopped = (host.otherStoppedEtcds ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
+	const stopped = (host.otherStoppedEtcds ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
 	return [
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, otherRunningEtcds: running }),
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .stoppedOtherEtcds */ .$A)(desired, member, { ...host, otherStoppedEtcds: stopped, foundData: [] }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, otherRunningEtcds: running }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .stoppedOtherEtcds */ .$A)(desired, member, { ...host, otherStoppedEtcds: stopped, foundData: [] }),
 	]
-		.filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .conflictsWithMember */ ._r)
+		.filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r)
 		.map(({ clause }) => ({
 		kind: 'other-etcd',
-		problem: `${clause}, whose directory or ports ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} would take`,
+		problem: `${clause}, whose directory or ports ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} would take`,
 		next: keepsPorts
 			? 'find out which of the two is meant to run there, and disable the other'
 			: 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
@@ -11828,18 +11821,20 @@ __webpack_require__.d(__webpack_exports__, {
 B: function() { return /* binding */ planStartAtNewAddress; },
 j: function() { return /* binding */ stoppedMembersToMove; }
 });
-var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22618);
-var _change_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74080);
-var _change_quorum_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23623);
-var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
-var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(27191);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-var _state_survivors_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19018);
-var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
-var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76668);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(96556);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22618);
+var _change_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74080);
+var _change_quorum_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(23623);
+var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(32459);
+var _stages_planners_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27191);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+var _state_survivors_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19018);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
+var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76668);
+
 
 
 
@@ -11853,23 +11848,23 @@ var _unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76668);
 
 
 const stoppedMembersToMove = (desired, observed) => {
-	const survivors = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_8__/* .findSurvivors */ .jD)(desired, observed) : undefined;
-	if (survivors === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_8__/* .hasDataForQuorum */ .dd)(survivors))
+	const survivors = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_9__/* .findSurvivors */ .jD)(desired, observed) : undefined;
+	if (survivors === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_9__/* .hasDataForQuorum */ .dd)(survivors))
 		return [];
 	// A member that must not start at its old address must not start at a new one either.
-	if ((0,_unsafe_start_js__WEBPACK_IMPORTED_MODULE_7__/* .unsafeStartFindings */ .p)(survivors, observed).length > 0)
+	if ((0,_unsafe_start_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .p)(survivors, observed).length > 0)
 		return [];
 	if (desired.etcd.clusterState === 'new')
 		return [];
 	const { votersWithData, quorum } = survivors;
-	const running = votersWithData.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, { name: entry.member }).process !== undefined);
+	const running = votersWithData.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, { name: entry.member }).process !== undefined);
 	if (running.length + 1 < quorum)
 		return [];
 	return desired.members.flatMap((member) => {
 		const offlineData = votersWithData.find((entry) => entry.member === member.name);
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
-		const settings = host.process === undefined && !host.adopted ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host) : undefined;
-		if (offlineData === undefined || settings === undefined || (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .isAtAddressesOf */ .z1)(settings, member))
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
+		const settings = host.process === undefined && (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsAddresses ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined;
+		if (offlineData === undefined || settings === undefined || (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isAtAddressesOf */ .z1)(settings, member))
 			return [];
 		const { memberId: id } = offlineData.of;
 		// The newest data has the best member list.
@@ -11883,27 +11878,27 @@ const planStartAtNewAddress = (requested, observed, now) => {
 	if (first === undefined)
 		return undefined;
 	const { member } = first;
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member));
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member));
 	if (version === '')
 		return undefined;
 	const desired = { ...requested, release: { ...requested.release, version } };
-	const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .checkTrust */ .R)(desired, observed.hosts, now);
-	const change = (0,_change_member_js__WEBPACK_IMPORTED_MODULE_3__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved: [first] });
+	const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .checkTrust */ .R)(desired, observed.hosts, now);
+	const change = (0,_change_member_js__WEBPACK_IMPORTED_MODULE_4__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved: [first] });
 	if (change.findings.length + trust.findings.length > 0)
 		return undefined;
-	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .checkReadiness */ .Ll)(desired, observed, [change], {
+	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_5__/* .checkReadiness */ .Ll)(desired, observed, [change], {
 		snapshotOn: undefined,
 		rollingRestarts: 1,
 	});
 	if (findings.length > 0)
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
-	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_8__/* .findSurvivors */ .jD)(requested, observed);
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
+	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_9__/* .findSurvivors */ .jD)(requested, observed);
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerify: true }),
-		summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .clusterNamed */ .Q)(clusterId)} has its quorum again`,
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_7__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_6__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerify: true }),
+		summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(clusterId)} has its quorum again`,
 		notes: [...notes, ...change.notes],
-		units: [{ member: member.name, text: change.unit }],
+		units: [change.unit],
 	};
 };
 
@@ -11926,7 +11921,7 @@ __webpack_require__.d(__webpack_exports__, {
 
 var advised_command = __webpack_require__(81367);
 var cluster_desired = __webpack_require__(90672);
-var member = __webpack_require__(16918);
+var layout_policy = __webpack_require__(74133);
 var cluster_observed = __webpack_require__(96556);
 var paths = __webpack_require__(5778);
 var src_text = __webpack_require__(48992);
@@ -11936,8 +11931,8 @@ var authentication = __webpack_require__(16905);
 var checks = __webpack_require__(80575);
 var identity = __webpack_require__(61591);
 var links = __webpack_require__(19180);
-var surplus_members = __webpack_require__(76481);
 var plan_findings = __webpack_require__(77913);
+var adopted_limits = __webpack_require__(29333);
 var adopted = __webpack_require__(47712);
 var membership_change = __webpack_require__(93956);
 var other_etcds = __webpack_require__(70640);
@@ -12076,9 +12071,9 @@ const startFindings = (requested, observed, member, host) => {
 		return blockers;
 	const release = planReleaseForStart(requested, observed, member);
 	return [
-		...(host.adopted
-			? incompleteDataFindings(desired, host)
-			: (0,identity/* memberIdentityFindings */.Bp)(desired, member, host, /* isListKnown */ true)),
+		...((0,layout_policy/* policyOn */.Gn)(host).setsDirectories
+			? (0,identity/* memberIdentityFindings */.Bp)(desired, member, host, /* isListKnown */ true)
+			: incompleteDataFindings(desired, host)),
 		...(release?.findings ?? []),
 		...(0,checks/* checkHost */.RC)({
 			desired,
@@ -12093,12 +12088,6 @@ const incompleteDataFindings = ({ layout }, { dataIdentity, dataDir }) => (0,pla
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
 });
-const unlistedVoterFindings = (desired, observed, { votersWithData }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
-	? []
-	: (votersWithData[0]?.members ?? [])
-		.filter((row) => !row.isLearner &&
-		!(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member/* hasPeerAddress */.l0)(row, peerUrl)))
-		.map((row) => (0,surplus_members/* surplusMemberFinding */.wJ)(desired, observed, row));
 const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
 	...(0,plan_findings/* when */.z)(service.loadState === 'not-found', {
 		kind: 'unit-missing',
@@ -12189,7 +12178,7 @@ const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
 	const { clusterId, quorum } = survivors;
 	const unsafe = [
 		...(0,unsafe_start/* unsafeStartFindings */.p)(survivors, observed),
-		...unlistedVoterFindings(desired, observed, survivors),
+		...(0,adopted_limits/* unlistedVoterFindings */.D)(desired, observed, survivors),
 	];
 	if (unsafe.length > 0)
 		return { kind: 'blocked', plan: (0,blocked/* blocked */.Z5)(NOT_STARTED, { findings: unsafe }) };
@@ -12239,7 +12228,7 @@ const decideStartWithoutRestart = (desired, observed, now) => {
 		const host = (0,state_hosts/* hostOf */.w)(observed, member);
 		const isVoter = (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.isLearner === false;
 		return ((isBlocked ||
-			(host.adopted && host.service.activeState === 'inactive') ||
+			(!(0,layout_policy/* policyOn */.Gn)(host).managesService && host.service.activeState === 'inactive') ||
 			whyNeedsOtherRelease(desired, observed, host)) &&
 			isVoter &&
 			isStopped(host) &&
@@ -12498,9 +12487,10 @@ ep: function() { return /* binding */ membersWithNewVersion; },
 u0: function() { return /* binding */ endsStagedSettings; },
 vz: function() { return /* binding */ membersRestartedFor; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+var _state_installation_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34321);
 /*
  * Settings are "staged" while `stop-after` has given them to only some members. Units cannot show that,
  * because a member also differs from the others before a rollback, and after a manual edit. So a restart
@@ -12510,16 +12500,17 @@ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
 
 
 
+
 const membersRestartedFor = (stages, cause) => stages.flatMap((stage) => stage.kind === 'roll'
 	? stage.items.filter(({ parts: causes }) => causes.includes(cause)).map(({ member }) => member)
 	: []);
 const membersWithNewUnit = (stages) => [
 	...membersRestartedFor(stages, 'unit'),
 	...membersRestartedFor(stages, 'layout'),
-	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'relocate'),
+	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'relocate'),
 ];
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
-const membersWithNewVersion = ({ stages, rollout, upgrade }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'roll').filter((name) => membersRestartedFor(stages, 'release').includes(name) ||
+const membersWithNewVersion = ({ stages, rollout, upgrade }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'roll').filter((name) => membersRestartedFor(stages, 'release').includes(name) ||
 	(!rollout?.remaining.includes(name) &&
 		upgrade?.from.some(({ member, version }) => member === name && version !== upgrade.to)));
 const isStaged = ({ state }) => state === 'staged';
@@ -12529,8 +12520,7 @@ const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] },
 		if (state === 'staged')
 			return notReached.length > 0;
 		const isUpToDate = !next.includes(member) && !later.includes(member);
-		// Without our drop-in, a member that another tool installed has only the settings that it came with.
-		const isUntouched = hosts.some((host) => host.member === member && host.adopted && !host.adopted.override.unitText);
+		const isUntouched = hosts.some((host) => host.member === member && (0,_state_installation_js__WEBPACK_IMPORTED_MODULE_1__/* .installationOn */ .ae)(host).isUntouched);
 		// If the journal does not show whether a member's settings are staged, their age decides: a rollout has
 		// given it newer settings than a member that is still waiting.
 		const wasChangedLater = notReached.some((other) => (other.upgradedAgoMs ?? Infinity) > settingsAgeMs);
@@ -12538,7 +12528,7 @@ const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] },
 	});
 };
 const hasFlagThatOthersLack = ({ hosts }, member, others, requested) => {
-	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .currentFlags */ .T7)(host), flag.name) === flag.value);
+	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .currentFlags */ .T7)(host), flag.name) === flag.value);
 	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
 };
 const membersWithSettingsToRollOut = ({ stages, rollout }, observed, requested) => {
@@ -12772,7 +12762,7 @@ const binaryFindings = (observed, host) => {
 	if (problem !== undefined)
 		return [{ kind: 'program-changed', problem, next: _cluster_next_start_js__WEBPACK_IMPORTED_MODULE_13__/* .FIX_NEXT_START */ .hz }];
 	// Another tool's binary may be a script that reports no version.
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_8__/* .installationOn */ .ae)(host).foreignBinary && host.binaries.etcd?.version === '', {
 		kind: 'program-broken',
 		problem: 'its etcd binary does not run any more',
 		next: 'run deploy with version, which installs it again',
@@ -13231,13 +13221,15 @@ aE: function() { return /* binding */ movedReason; },
 oi: function() { return /* binding */ memberOfListEntry; },
 yr: function() { return /* binding */ peerUrlsAfterMove; }
 });
-var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
-var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-var _member_list_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98872);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52718);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
+var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+var _member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
+
 
 
 
@@ -13247,7 +13239,7 @@ var _member_list_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98872);
 
 const memberOfListEntry = ({ id, name, peerUrls, clientUrls }) => {
 	const [peerUrl = ''] = peerUrls;
-	const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
+	const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
 	return {
 		name: name || id,
 		address: host,
@@ -13256,13 +13248,13 @@ const memberOfListEntry = ({ id, name, peerUrls, clientUrls }) => {
 		ssh: { user: '', host, port: 0 },
 	};
 };
-const movedReason = ({ member: { peerUrl }, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerUrl */ .Wc)(listEntry, peerUrl), `listed at ${listEntry.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
-const changesOnlyScheme = ({ member, listEntry, }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(listEntry, member.peerUrl);
+const movedReason = ({ member: { peerUrl }, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasPeerUrl */ .Wc)(listEntry, peerUrl), `listed at ${listEntry.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
+const changesOnlyScheme = ({ member, listEntry, }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasPeerAddress */ .l0)(listEntry, member.peerUrl);
 const peerUrlsAfterMove = ({ member, listEntry, }) => {
 	if (!changesOnlyScheme({ member, listEntry }))
 		return member.peerUrl;
-	const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
-	return [...new Set(listEntry.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, scheme)))].join();
+	const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
+	return [...new Set(listEntry.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .withScheme */ .GV)(url, scheme)))].join();
 };
 const findMovedMembers = (desired, observed) => {
 	const { cluster, hosts } = observed;
@@ -13273,14 +13265,16 @@ const findMovedMembers = (desired, observed) => {
 		const listEntry = host && listEntryOfHost(desired, host, cluster);
 		if (listEntry === undefined || listEntry.isLearner)
 			return [];
-		if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_3__/* .findListedMember */ .TB)(cluster, member.peerUrl))
+		if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl))
 			return [];
 		// The only member of a cluster has no peers that could show it to be up.
 		const answers = cluster.statuses?.some((status) => status.member === member.name) === true;
 		const isServing = answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(listEntry.id) === true);
-		const { address, addressOptions } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
-		const oldAddressing = address === undefined || host?.adopted ? undefined : { address, ...addressOptions };
-		const usesOptions = oldAddressing && [oldAddressing, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressOptions */ .fr);
+		const { address, addressOptions } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
+		const oldAddressing = host && address !== undefined && (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .policyOn */ .Gn)(host).setsAddresses
+			? { address, ...addressOptions }
+			: undefined;
+		const usesOptions = oldAddressing && [oldAddressing, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .hasAddressOptions */ .fr);
 		return { member, listEntry, isServing, ...(usesOptions && { oldAddressing }) };
 	});
 };
@@ -13288,13 +13282,13 @@ const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
 	const { dataIdentity, stoppedUnitDataDirs } = host;
 	if (dataIdentity)
 		return members.find(({ id }) => id === dataIdentity.memberId && clusterId === dataIdentity.clusterId);
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (stoppedUnitDataDirs?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined);
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host) ?? (stoppedUnitDataDirs?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host) : undefined);
 	if (settings === undefined)
 		return undefined;
-	const usesRequestedDirs = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout);
+	const usesRequestedDirs = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .walDirFlag */ .iE)(layout);
 	return usesRequestedDirs
 		? undefined
-		: members.find(({ name, peerUrls }) => name === host.member && peerUrls.some((url) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensAt */ .Ag)(settings, url)));
+		: members.find(({ name, peerUrls }) => name === host.member && peerUrls.some((url) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .listensAt */ .Ag)(settings, url)));
 };
 
 
@@ -13753,6 +13747,7 @@ var canonical_json = __webpack_require__(77552);
 var compare = __webpack_require__(41744);
 var deletions = __webpack_require__(5516);
 var cluster_desired = __webpack_require__(90672);
+var layout_policy = __webpack_require__(74133);
 var releases_release = __webpack_require__(20532);
 var plan_plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-contents.ts
@@ -13764,6 +13759,7 @@ var plan_plan = __webpack_require__(48720);
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
  */
+
 
 
 
@@ -13816,7 +13812,7 @@ const certificateContents = (desired) => {
 		// `ssh` and `detours` (local routes behind NAT) only say how to reach a member.
 		members: desired.members.map(({ ssh, detours, ...addresses }) => addresses),
 		// A certificate that another tool installed is copied, except for the inputs that are set.
-		...(desired.adoptedLayouts && {
+		...(!(0,layout_policy/* clusterPolicy */.Zt)(desired).setsCertificate && {
 			given: cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => input.startsWith('certificate-') && (0,cluster_desired/* isInputSet */.Zu)(desired, input)),
 			// Its client and peer certificates may be due at different times, which the stages do not show.
 			renewBeforeMs,
@@ -14229,14 +14225,15 @@ __webpack_require__.d(__webpack_exports__, {
 _: function() { return /* binding */ targetPathTo; },
 k: function() { return /* binding */ caChangeSteps; }
 });
-var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
-var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75127);
-var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
-var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
-var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55310);
-var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77449);
-var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74133);
+var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75127);
+var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77559);
+var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74593);
+var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55310);
+var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77449);
+var _state_versions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80572);
 
 
 
@@ -14245,10 +14242,11 @@ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572)
 
 
 
-const caChangeSteps = ({ certificates, adoptedLayouts }, hosts, now) => {
-	// The CA files of another tool are never changed (adopted/certificates.ts).
-	if (adoptedLayouts !== undefined)
+
+const caChangeSteps = (target, hosts, now) => {
+	if (!(0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterPolicy */ .Zt)(target).setsCa)
 		return undefined;
+	const { certificates } = target;
 	const oldPem = oldCas(certificates.caPem, hosts, now);
 	if (oldPem === '')
 		return undefined;
@@ -14267,8 +14265,8 @@ const oldCas = (caPem, hosts, now) => {
 	if (caPem === '')
 		return '';
 	const bundles = hosts.map(({ files }) => files.ca?.text ?? '');
-	const isInUse = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(bundles, caPem)
+	const isInUse = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .otherCasInAll */ .o$)(bundles, caPem)
 		.filter(({ pem, notAfter }) => notAfter > now || isInUse(pem))
 		.map(({ pem }) => pem)
 		.join('');
@@ -14296,21 +14294,21 @@ const upgradePath = (desired, observed) => {
 	const { version } = desired.release;
 	const from = observed.hosts.map((host) => ({
 		member: host.member,
-		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster),
+		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .currentVersionOf */ .dd)(host, observed.cluster),
 	}));
 	// 3.6 cannot start on an incomplete member list in the database, and only a running member's list can be
 	// completed. So a member that is down with such a list is first started on the release of the others.
-	const hasDownMemberToRepair = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(desired, observed).length > 0;
-	const othersVersion = hasDownMemberToRepair ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestReportedVersion */ .w3)(observed) : '';
+	const hasDownMemberToRepair = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_6__/* .incompleteMemberListFindings */ .Z8)(desired, observed).length > 0;
+	const othersVersion = hasDownMemberToRepair ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestReportedVersion */ .w3)(observed) : '';
 	if (othersVersion !== '')
 		return [onVersion(desired, othersVersion), desired];
-	const directCheck = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
+	const directCheck = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
 	const [, next = version] = directCheck.ok ? [] : directCheck.path;
 	// A member that is past the next release would need a downgrade, which a person must decide on.
-	const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(member.version, next) > 0);
+	const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(member.version, next) > 0);
 	if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version)
 		return [desired];
-	const newest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .highestVersion */ .t)(from.map((member) => member.version)) ?? '';
+	const newest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .highestVersion */ .t)(from.map((member) => member.version)) ?? '';
 	const between = directCheck.path
 		.slice(1, -1)
 		.map((release) => (canReplace(newest, release, version) ? newest : release));
@@ -14323,18 +14321,18 @@ const upgradePath = (desired, observed) => {
 	return first === undefined ? [desired] : [first, ...others, desired];
 };
 const canReplace = (running, intermediate, final) => {
-	const [, next = ''] = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .pathBetween */ .yV)(running, final);
-	return ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(running) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(intermediate) &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)([intermediate], running) &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(next, running) > 0);
+	const [, next = ''] = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .pathBetween */ .yV)(running, final);
+	return ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(running) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(intermediate) &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngrade */ .qk)([intermediate], running) &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(next, running) > 0);
 };
 const addV2CleanupTarget = (path, desired, observed) => {
-	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster));
-	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .highestVersion */ .t)(versions) ?? '';
-	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
-		!observed.hosts.every(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .hasTemporarySnapshotCount */ .bv);
+	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .currentVersionOf */ .dd)(host, observed.cluster));
+	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .highestVersion */ .t)(versions) ?? '';
+	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(version) === '3.5' &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
+		!observed.hosts.every(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .hasTemporarySnapshotCount */ .bv);
 	if (!isNeeded)
 		return path;
 	const release = {
@@ -14349,26 +14347,26 @@ const addFlagRemovalTarget = (path, desired, observed) => {
 		return path;
 	const [first, ...others] = path;
 	const previous = path.at(-2);
-	if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb))
+	if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb))
 		return [first, ...others.slice(0, -1), onVersion(desired, previous.release.version), desired];
-	const [version = '', ...otherVersions] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionsOf */ .u7)(observed);
+	const [version = '', ...otherVersions] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .currentVersionsOf */ .u7)(observed);
 	const hasFlagFromEarlierRun = previous === undefined &&
 		otherVersions.length === 0 &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, desired.release.version) < 0 &&
-		observed.hosts.some(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .hasTemporarySnapshotCount */ .bv) &&
-		!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(version, desired.release.version) < 0 &&
+		observed.hosts.some(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .hasTemporarySnapshotCount */ .bv) &&
+		!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
 	return hasFlagFromEarlierRun ? [onVersion(desired, version), desired] : path;
 };
-const needsFreshWal = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .MINOR_UPGRADES */ .YK.some((upgrade) => upgrade.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) &&
-	upgrade.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) &&
-	(0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldWalObstacle */ .Nz)(upgrade, next) !== undefined);
+const needsFreshWal = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .MINOR_UPGRADES */ .YK.some((upgrade) => upgrade.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(release) &&
+	upgrade.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(next) &&
+	(0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .oldWalObstacle */ .Nz)(upgrade, next) !== undefined);
 const onVersion = (target, version) => ({
 	...target,
 	release: { ...target.release, version },
 });
 const withFrequentRaftSnapshots = (etcd) => ({
 	...etcd,
-	args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb],
+	args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb],
 });
 
 
@@ -14402,14 +14400,15 @@ var findings = __webpack_require__(77913);
 var new_address = __webpack_require__(78604);
 var plan_plan = __webpack_require__(48720);
 var stage = __webpack_require__(74445);
-var added_tls = __webpack_require__(38451);
 var adopted = __webpack_require__(56266);
 var current_member = __webpack_require__(68763);
 var hosts = __webpack_require__(7234);
+var installation = __webpack_require__(34321);
 var moved_members = __webpack_require__(65644);
 var retained_inputs = __webpack_require__(47837);
 var choose_cluster = __webpack_require__(51394);
 var copy_model = __webpack_require__(35878);
+var added_tls = __webpack_require__(38451);
 ;// CONCATENATED MODULE: ./src/plan/tls/obstacles.ts
 
 
@@ -14418,16 +14417,17 @@ var copy_model = __webpack_require__(35878);
 
 
 
+
 const unusedSettingFindings = (member, host, now) => {
-	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
-	const { files, adopted } = host;
+	const settings = (0,installation/* nextStartFlags */.VP)(host);
+	const [{ files }, peerCa] = [host, (0,installation/* peerCaOn */.U$)(host)];
 	const hasUnusedCertificate = (port, flag) => (0,settings_tls/* listensOnlyPlain */.tD)(settings, port) &&
 		!['', (0,added_tls/* addedTlsFiles */.dw)(host).serverCertificate].includes((0,cluster_desired/* lastFlag */.p3)(settings, flag) ?? '');
 	// A single member on loopback will serve peers at its host's address.
 	const asPeer = (0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
 	// Only a predicted certificate, which an earlier step of the run will issue, has the field `names`.
 	const isValid = (file, subject, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(subject, file.text, caPem, now));
-	const isValidForPeers = adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem);
+	const isValidForPeers = peerCa !== '' && isValid(files.peerCertificate, asPeer, peerCa);
 	const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`;
 	return [
 		...(0,findings/* when */.z)(hasUnusedCertificate('peer', 'peer-cert-file') && !isValidForPeers, {
@@ -14449,7 +14449,7 @@ const unusedSettingFindings = (member, host, now) => {
 	}));
 };
 const tlsObstacles = (member, host, now) => {
-	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
+	const settings = (0,installation/* nextStartFlags */.VP)(host);
 	return [
 		...(0,findings/* when */.z)((0,settings_tls/* servesWithAutoTls */.d1)(settings), {
 			kind: 'tls-with-auto-tls',
@@ -14498,7 +14498,7 @@ const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : 
 	.map((member) => (0,hosts/* hostOf */.w)(observed, member))
 	.filter(adopted/* isAdopted */.YP)
 	.filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
-const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* nextStartFlags */.VP)(host), step)));
+const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,installation/* nextStartFlags */.VP)(host), step)));
 const refusalOfTls = (desired, observed, now) => (0,blocked/* blockedIfAny */.mV)('the cluster cannot be moved to TLS', [
 	...hostsToSecure(desired, observed).flatMap((host) => (0,findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), tlsObstacles(desired.members.find(({ name }) => name === host.member), host, now))),
 	...(0,findings/* when */.z)(desired.explicitLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'), {
@@ -14515,7 +14515,7 @@ const PURPOSES = {
 	close: 'to disable plain HTTP',
 };
 const effectsOnClients = (desired, host) => {
-	const settings = (0,added_tls/* nextStartFlags */.VP)(host);
+	const settings = (0,installation/* nextStartFlags */.VP)(host);
 	if (desired.tlsStep === 'peers' || !(0,settings_tls/* servesPlainClients */.p_)(settings))
 		return [];
 	if (desired.tlsStep === 'listen')
@@ -14568,7 +14568,7 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 	tls === 'both' &&
 	cluster !== undefined &&
 	!hosts.some((host) => {
-		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* nextStartFlags */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.knownFlags;
+		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,installation/* nextStartFlags */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.knownFlags;
 		return settings !== undefined && (0,settings_tls/* servesPlainClients */.p_)(settings);
 	}), 'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back');
 
@@ -15198,6 +15198,7 @@ __webpack_require__.d(__webpack_exports__, {
 
 var auth_users = __webpack_require__(46501);
 var keys = __webpack_require__(56447);
+var layout_policy = __webpack_require__(74133);
 var observed = __webpack_require__(96556);
 var answers = __webpack_require__(51286);
 var cluster_version = __webpack_require__(98898);
@@ -15345,6 +15346,7 @@ const jwtEffects = ({ authConfigs, currentAuth, willAuthBeOn, changes, }) => (0,
 
 
 
+
 const planAuthenticationRollback = (observed) => {
 	const { hosts, cluster, silentMembers = [] } = observed;
 	const unverified = hosts.flatMap(({ member, unverifiedAuthClusterId, dataIdentity }) => {
@@ -15454,7 +15456,9 @@ const planUsers = (desired, observed) => {
 		clientEffects: [...remarks.clientEffects, ...jwtEffects(auth)],
 	};
 };
-const missingBinaryFindings = ({ hosts }, { authSwitches = [], logins = [] }) => hosts.flatMap(({ member, capabilities, adopted, binaries }) => {
+const missingBinaryFindings = ({ hosts }, { authSwitches = [], logins = [] }) => hosts.flatMap((host) => {
+	const { member, capabilities, binaries } = host;
+	const lacksEtcdctl = !binaries.etcdctl && !(0,layout_policy/* policyOn */.Gn)(host).installsEtcdctl;
 	const hasTimer = authSwitches.some((item) => item.member === member && item.isOn);
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
 		...(0,plan_findings/* when */.z)(hasTimer && capabilities?.lacks.includes('systemd-run'), {
@@ -15462,7 +15466,7 @@ const missingBinaryFindings = ({ hosts }, { authSwitches = [], logins = [] }) =>
 			problem: 'it has no systemd-run, which is needed to roll back if enabling authentication fails',
 			next: 'install the package systemd there',
 		}),
-		...(0,plan_findings/* when */.z)(adopted && !binaries.etcdctl && logins.some((item) => item.member === member), {
+		...(0,plan_findings/* when */.z)(lacksEtcdctl && logins.some((item) => item.member === member), {
 			kind: 'program-missing',
 			problem: 'it has no etcdctl, which is needed to test the logins on its member',
 			next: 'copy the etcdctl of another member beside its etcd',
@@ -15656,22 +15660,16 @@ __webpack_require__.d(__webpack_exports__, {
 E: function() { return /* binding */ flagsDroppedFrom; },
 W: function() { return /* binding */ withDroppedFlagWarnings; }
 });
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
 var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
 var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
 var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
 var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79277);
-var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
+var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
 var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
 var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
-var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
-
-
-
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
 
 
 
@@ -15683,14 +15681,15 @@ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572
 
 
 const flagsDroppedFrom = (runDesired, observed, member) => {
-	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(runDesired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)];
+	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(runDesired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member)];
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
-	const keepsOtherUnit = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .staysInForeignLayout */ .m)(desired, host);
-	if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
+	if (running.length === 0 || host.container !== undefined)
 		return [];
-	const flagsAfter = keepsOtherUnit
-		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .currentVersionOf */ .dd)(host, observed.cluster))
-		: (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
+	const underDropIn = (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsUnderDropIn */ .uA)(desired, observed, member);
+	const flagsAfter = underDropIn ?? (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .unitFlags */ .Qq)(desired, member);
+	if (flagsAfter === undefined)
+		return [];
+	const keepsOtherUnit = underDropIn !== undefined;
 	return running.flatMap(({ name, value, from }) => {
 		// Our unit has only flags, and leaves the variables around it as they are.
 		if (value === undefined || (!keepsOtherUnit && from !== 'flag'))
@@ -15700,7 +15699,7 @@ const flagsDroppedFrom = (runDesired, observed, member) => {
 		const isUnnoticed = after !== value &&
 			!desired.etcd.args.some((other) => other.name === name) &&
 			// In our unit, this flag follows the members' common name, and only `etcd-args` can replace it.
-			(keepsOtherUnit || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
+			(keepsOtherUnit || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) &&
 			// An upgrade lowers this value only for one step.
 			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.value) &&
 			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ isRisky }) => isRisky === true) &&
@@ -15853,9 +15852,7 @@ const knownChangesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change)
 
 var settings_settings = __webpack_require__(42445);
 var differences = __webpack_require__(52851);
-var adopted = __webpack_require__(56266);
 ;// CONCATENATED MODULE: ./src/plan/warnings/known-changes.ts
-
 
 
 
@@ -15867,7 +15864,7 @@ const knownChangesFor = (desired, observed, restarting) => {
 		// An unknown version would report every change that etcd has ever made.
 		.filter(({ version }) => version !== '' && version !== desired.release.version)
 		.flatMap((change) => {
-		const settings = settingsAfter(desired, change);
+		const settings = settingsAfter(desired, observed, change);
 		return knownChangesBetween(change.version, desired.release.version, {
 			authentication,
 			usesConfigFile: (0,settings_settings/* serviceSettings */.xw)(change.host)?.configFile !== undefined,
@@ -15879,11 +15876,12 @@ const knownChangesFor = (desired, observed, restarting) => {
 	];
 	return { warnings: textsIn('warnings'), clientEffects: textsIn('clientEffects'), notes: textsIn('notes') };
 };
-const settingsAfter = (desired, { member, host, version }) => {
+const settingsAfter = (desired, observed, { member, host }) => {
 	const own = (0,cluster_desired/* desiredFor */.ER)(desired, member);
-	return (0,adopted/* isAdopted */.YP)(host)
-		? (0,differences/* settingsAfterRun */.zG)(own, member, host, version)
-		: [...((0,settings_settings/* serviceSettings */.xw)(host)?.all ?? []).flatMap(asVariable), ...(0,flags/* memberFlags */.mR)(own, member)];
+	return ((0,differences/* settingsUnderDropIn */.uA)(own, observed, member) ?? [
+		...((0,settings_settings/* serviceSettings */.xw)(host)?.all ?? []).flatMap(asVariable),
+		...(0,flags/* memberFlags */.mR)(own, member),
+	]);
 };
 const asVariable = ({ name, value = '', from }) => from === 'variable' ? [{ name, value }] : [];
 const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.isOn ??
@@ -16279,4 +16277,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7167270e567f1bae6c8eedb9ea5b4838930405675f7ac9569ade2022a02cb52e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');
