@@ -12004,7 +12004,7 @@ const planReleaseForStart = (desired, observed, member) => {
 		layout: host.adopted.layout,
 		release: { ...desired.release, version },
 	};
-	const { files, flags, findings } = (0,differences/* planDropIns */.z1)(target, member, host, installed, cluster).requested;
+	const { files, flags, findings } = planDropInForStart(target, member, host, installed, cluster);
 	if (findings.length > 0)
 		return { findings };
 	// An existing drop-in may start the release in `bin-dir` already.
@@ -12015,6 +12015,14 @@ const planReleaseForStart = (desired, observed, member) => {
 		files: files ? (0,differences/* dropInFileChanges */.Qk)(host, dropIn, config) : [],
 	};
 	return { work, findings };
+};
+const planDropInForStart = (target, member, host, installed, clusterVersion) => {
+	const { args, clearsArgs, systemdSettings, ...etcd } = target.etcd;
+	const unsetInputs = [...(target.unsetInputs ?? []), 'metrics-urls', 'local-http-listener'];
+	const planWith = (flags) => (0,differences/* planDropIns */.z1)({ ...target, unsetInputs, etcd: { ...etcd, ...flags } }, member, host, installed, clusterVersion).requested;
+	const isLost = host.adopted.override.unitText === undefined;
+	const minimal = planWith({ args: args.filter(({ name }) => isLost && name === 'quota-backend-bytes') });
+	return minimal.findings.length === 0 ? minimal : planWith({ args, ...(clearsArgs && { clearsArgs }) });
 };
 const unknownReleaseFinding = (problem, minor) => {
 	const version = upgrade_rules/* BEST_PATCH */.Gd[minor];
@@ -16277,4 +16285,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dc64924e0e1bddb1c5f4d0b1ada67d35fc1919ee625d23dd4c2836906b49a618') throw new Error('etcd-deploy was updated during this run; run it again');

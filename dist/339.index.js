@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'afc2e8ae63f96ac82e3190e9ef6c8a4017901cf50d332034871a69077b0d56a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dc64924e0e1bddb1c5f4d0b1ada67d35fc1919ee625d23dd4c2836906b49a618') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,16 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { flagsToTry } from '../../../src/apply/release.js'
-import { type Desired, RETAINED_INPUTS, type RetainedInput } from '../../../src/cluster/desired.js'
-import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
-import type { Member } from '../../../src/cluster/member.js'
-import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
-import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
-import { withAdoptedFacts } from '../../../src/observe/discovered.js'
-import {
-  describeAdopted,
-  filesToCheckForAdopted,
-  configFilesToCheck,
-} from '../../../src/plan/locate/adopted-layout.js'
+import { type Desired } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { searchCriteria } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
@@ -35,95 +26,20 @@ import {
   observedState,
 } from '../fixtures.js'
 import { proven, situation as restoreSituation } from '../restore/fixtures.js'
-
-const RUNS = '3.5.30'
-const LINE = '/usr/bin/etcd --data-dir /srv/kv'
-const OURS = '/opt/etcd-deploy/kv/etcd'
-const DROP_IN = `# program: ${OURS}\n[Service]\nExecStart=\nExecStart=${OURS} --data-dir /srv/kv\n`
-const TLS = [
-  'ETCD_CERT_FILE=/tls/a.crt',
-  'ETCD_KEY_FILE=/tls/a.key',
-  'ETCD_TRUSTED_CA_FILE=/tls/ca.crt',
-  'ETCD_PEER_TRUSTED_CA_FILE=/tls/ca.crt',
-]
-
-/** An adopted service. `started` is the command line of its process, if the unit has been edited since. */
-interface Service {
-  readonly line?: string
-  readonly started?: string
-  readonly added?: string
-  readonly dropIn?: string
-  readonly config?: string
-  readonly installed?: string
-  readonly isStopped?: true
-  readonly host?: Partial<HostObserved>
-}
-
-const rows = (kind: EnvironmentRow['kind'], texts: readonly string[]): EnvironmentRow[] =>
-  texts.map((text) => ({ kind, text, file: '/etc/default/kv', line: 1, hidden: false }))
-
-const adoptedHost = (member: Member, made: Service): HostObserved => {
-  const { line = LINE, started = line, added = '', dropIn, config = '', installed = RUNS } = made
-  const host = runningHost(member)
-  const argv = parseExecStart(dropIn ?? `[Service]\nExecStart=${started}\n`)!
-  const privileges = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
-  const environment = { given: rows('file', [...TLS, added]), process: rows('process', TLS) }
-  const units = [
-    { path: '/usr/lib/systemd/system/kv.service', unitText: `[Service]\nExecStart=${line}\n` },
-    ...(dropIn ? [{ path: '/etc/systemd/system/kv.service.d/zz-etcd-deploy.conf', unitText: dropIn }] : []),
-  ]
-  const texts: Record<string, string | undefined> = {
-    '/usr/bin/etcd': `etcd Version: ${installed}`,
-    [OURS]: `etcd Version: ${RUNS}`,
-    '/tls/a.crt': host.files.serverCertificate?.text,
-    '/tls/ca.crt': host.files.ca?.text,
-    '/etc/kv.yml': config,
-  }
-  const stat = { mode: '600', owner: 'kv', group: 'kv', modified: 0 }
-  const read = (file: FileToCheck): CheckedFile => ({
-    ...file,
-    state: 'ok',
-    content: texts[file.path] ?? '',
-    stat,
-  })
-  const running = { process: privileges, program: argv[0]!, dataDir: '/srv/kv', hasHostNetwork: true }
-  const unread = {
-    etcd: { owner: 'kv.service', argv, ...(!made.isStopped && { running }) },
-    service: { serviceName: 'kv', units, environment, user: 'kv', group: 'kv', privileges },
-    files: [],
-  }
-  const configs = configFilesToCheck(unread).map(read)
-  const all = [...configs, ...filesToCheckForAdopted({ ...unread, files: configs }, {}).map(read)]
-  const { facts } = describeAdopted(member, { ...unread, files: all }, {})
-  return withAdoptedFacts(
-    { ...host, environment, process: { pid: 7, exeSha256: '', argv }, ...made.host },
-    facts,
-  )
-}
-
-const giving = (...inputs: readonly RetainedInput[]) => ({
-  unsetInputs: RETAINED_INPUTS.filter((input) => !inputs.includes(input)),
-})
-const release = (version: string) => ({ release: { ...desired.release, version } })
-const UPGRADE = release('3.5.33')
-
-const situation = (hosts: readonly HostObserved[], inputs: Partial<Desired> = {}) => {
-  const layouts = hosts.flatMap(({ member, adopted }) => (adopted ? [[member, adopted.layout] as const] : []))
-  const statuses = hosts.map(({ member }, index) => ({
-    member,
-    version: RUNS,
-    storageVersion: '',
-    isLeader: index === 0,
-  }))
-  const found = layouts[0] && { layout: layouts[0][1], adoptedLayouts: Object.fromEntries(layouts) }
-  return [
-    { ...desired, ...giving(), ...release(''), ...found, ...inputs },
-    observedState(hosts, { cluster: { ...cluster, statuses } }),
-  ] as const
-}
-const three = (made: Service) => members.map((member) => adoptedHost(member, made))
-const planFor = (hosts: readonly HostObserved[], inputs?: Partial<Desired>) =>
-  makePlan(...situation(hosts, inputs), { now })
+import {
+  RUNS,
+  LINE,
+  OURS,
+  DROP_IN,
+  type Service,
+  adoptedHost,
+  giving,
+  release,
+  UPGRADE,
+  situation,
+  three,
+  planFor,
+} from './service.fixture.js'
 
 describe('the restart operation after a manual edit of an adopted service', () => {
   const restartOf = (hosts: readonly HostObserved[], holdsData = true) => {

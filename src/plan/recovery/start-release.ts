@@ -16,7 +16,7 @@ import { dropInFileChanges, planDropIns } from '../adopted/differences.js'
 import type { HostFinding } from '../findings.js'
 import type { FileChange, PlannedUnit } from '../plan.js'
 import type { StageItems } from '../stage.js'
-import { isAdopted } from '../state/adopted.js'
+import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 import { clusterVersionOf, currentVersionsOf, releasesOf } from '../state/versions.js'
 
@@ -86,7 +86,7 @@ export const planReleaseForStart = (
     layout: host.adopted.layout,
     release: { ...desired.release, version },
   }
-  const { files, flags, findings } = planDropIns(target, member, host, installed, cluster).requested
+  const { files, flags, findings } = planDropInForStart(target, member, host, installed, cluster)
   if (findings.length > 0) return { findings }
   // An existing drop-in may start the release in `bin-dir` already.
   const { dropIn = '', config } = files ?? {}
@@ -96,6 +96,33 @@ export const planReleaseForStart = (
     files: files ? dropInFileChanges(host, dropIn, config) : [],
   }
   return { work, findings }
+}
+
+/**
+ * This start cannot be rolled back, so it leaves new settings to the next step. `etcd-args` is only applied
+ * if the release cannot start without it. A lost drop-in gets the requested quota again, because a database
+ * above the default quota would raise an alarm that stops the writes of all members.
+ */
+const planDropInForStart = (
+  target: Desired,
+  member: Member,
+  host: AdoptedMember,
+  installed: string,
+  clusterVersion: string,
+) => {
+  const { args, clearsArgs, systemdSettings, ...etcd } = target.etcd
+  const unsetInputs = [...(target.unsetInputs ?? []), 'metrics-urls', 'local-http-listener'] as const
+  const planWith = (flags: Pick<Desired['etcd'], 'args' | 'clearsArgs'>) =>
+    planDropIns(
+      { ...target, unsetInputs, etcd: { ...etcd, ...flags } },
+      member,
+      host,
+      installed,
+      clusterVersion,
+    ).requested
+  const isLost = host.adopted.override.unitText === undefined
+  const minimal = planWith({ args: args.filter(({ name }) => isLost && name === 'quota-backend-bytes') })
+  return minimal.findings.length === 0 ? minimal : planWith({ args, ...(clearsArgs && { clearsArgs }) })
 }
 
 const unknownReleaseFinding = (problem: string, minor: string): HostFinding => {
