@@ -129,9 +129,17 @@ var versions = __webpack_require__(80572);
 
 
 
+const searches = new WeakMap();
 const findReleaseOnHost = async (request, site, version) => {
 	if (!returnsTo(request, site.member, version))
 		return undefined;
+	const ofStep = searches.get(request.observed) ?? new Map();
+	const key = JSON.stringify([site.member, site.layout.binDir, version]);
+	const search = ofStep.get(key) ?? searchHost(request, site, version);
+	searches.set(request.observed, ofStep.set(key, search));
+	return search;
+};
+const searchHost = async (request, site, version) => {
 	const host = (0,state_hosts/* hostOf */.w)(request.observed, { name: site.member });
 	const wanted = { binDir: site.layout.binDir, version };
 	const kept = chooseKeptRelease(await (0,host_release/* listKeptReleases */.vq)(site, wanted), request.desired, version, host.machine);
@@ -193,15 +201,12 @@ const sendRelease = async (context, host, { isMissing = false, version = context
 		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_BYTES_PER_S);
 		const onBytes = (bytes) => activity.set(`sending etcd ${version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
 		onBytes(0);
-		// Another tool's unit may run a copy of the binary, which only its digest identifies.
-		const recordsDigest = layout.adopted !== undefined;
 		await (0,host_release/* uploadArchive */.wG)(site, {
 			...location,
 			archive: path,
 			size,
 			arch,
 			timeoutMs,
-			recordsDigest,
 			markerDir: temporary/* MARKER_DIR */.$,
 			onBytes,
 		}).finally(() => activity.clear(member.name));
@@ -13516,4 +13521,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dc64924e0e1bddb1c5f4d0b1ada67d35fc1919ee625d23dd4c2836906b49a618') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '94746a6b2b7d50e50382b18627b93361f5e4cbce77b080a8c0ac6845ee3f061b') throw new Error('etcd-deploy was updated during this run; run it again');

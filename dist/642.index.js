@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dc64924e0e1bddb1c5f4d0b1ada67d35fc1919ee625d23dd4c2836906b49a618') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '94746a6b2b7d50e50382b18627b93361f5e4cbce77b080a8c0ac6845ee3f061b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -9,9 +9,9 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { FileProvider } from '../../src/apply/context.js'
-import { chooseKeptRelease } from '../../src/apply/release-on-host.js'
+import { chooseKeptRelease, findReleaseOnHost } from '../../src/apply/release-on-host.js'
 import { fetchRelease } from '../../src/apply/release.js'
 import type { ArchiveDigest } from '../../src/cluster/desired.js'
 import { copyRelease, isReleaseInstalled, listKeptReleases, releasePath } from '../../src/host/release.js'
@@ -79,6 +79,27 @@ describe.each(SHELLS)('a release on a host with $name', ({ argv }) => {
     const manifest = `${releasePath(release)}/.manifest`
     writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(release.sha256, '0'.repeat(64)))
     expect(await listKeptReleases(session, wanted)).toEqual([])
+  })
+
+  it('is used if its manifest has no checksum, like that of 1.3.0', async () => {
+    const release = await copied()
+    const manifest = `${releasePath(release)}/.manifest`
+    writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(release.sha256, '-'))
+    expect(await listKeptReleases(session, wanted)).toMatchObject([{ version }])
+  })
+
+  it('is searched for once in a step', async () => {
+    await copied()
+    const run = vi.fn(session.run.bind(session))
+    const desired = { ...w.desired, release: { ...w.desired.release, version } }
+    const observed = running('3.5.33', '3.5.33', '3.5.33')
+    const request = { desired, observed, plan: readyOf(makePlan(desired, observed, { now: w.now })) }
+    const site = { ...siteOf(session, { binDir: wanted.binDir }), member: w.names[0]!, run }
+    const found = await findReleaseOnHost(request, site, version)
+    expect(await findReleaseOnHost({ ...request }, { ...site }, version)).toEqual({ ...found, version })
+    expect(run).toHaveBeenCalledTimes(1)
+    await findReleaseOnHost({ ...request, observed: { ...observed } }, site, version)
+    expect(run).toHaveBeenCalledTimes(2)
   })
 
   it.each([

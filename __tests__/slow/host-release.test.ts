@@ -110,17 +110,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       expect(readdirSync(join(tempDir, 'disk/kube/bin/.etcd'))).toEqual([release(wanted)])
     })
 
-    it.each([
-      [false, /^etcd - 3\.5\.16 /],
-      [true, /^etcd [0-9a-f]{64} 3\.5\.16 /],
-    ])(
-      'records the digest of the etcd binary only on request (requested: %s)',
-      async (recordsDigest, line) => {
-        const wanted = { ...complete('3.5.16'), recordsDigest }
-        await uploadArchive(session, wanted)
-        expect(readFileSync(join(binDir, '.etcd', release(wanted), '.manifest'), 'utf8')).toMatch(line)
-      },
-    )
+    it('records the digest of the etcd binary', async () => {
+      const wanted = complete('3.5.16')
+      await uploadArchive(session, wanted)
+      expect(readFileSync(join(binDir, '.etcd', release(wanted), '.manifest'), 'utf8')).toMatch(
+        /^etcd [0-9a-f]{64} 3\.5\.16 /,
+      )
+    })
 
     it.runIf(process.getuid?.() === 0).each([0o700, 0o755])(
       'runs an unverified binary without privileges (parent directory mode %o)',

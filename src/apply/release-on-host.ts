@@ -25,6 +25,9 @@ export interface ReleaseOnHost extends ReleaseLocation {
   readonly etcd?: string
 }
 
+/** A search hashes a binary, so each host is searched once for a step, which has its own observation. */
+const searches = new WeakMap<Observed, Map<string, Promise<ReleaseOnHost | undefined>>>()
+
 /** Returns undefined if the release must come from an archive. Changes nothing. Throws Failure. */
 export const findReleaseOnHost = async (
   request: ReleaseRequest,
@@ -32,6 +35,18 @@ export const findReleaseOnHost = async (
   version: string,
 ): Promise<ReleaseOnHost | undefined> => {
   if (!returnsTo(request, site.member, version)) return undefined
+  const ofStep = searches.get(request.observed) ?? new Map<string, Promise<ReleaseOnHost | undefined>>()
+  const key = JSON.stringify([site.member, site.layout.binDir, version])
+  const search = ofStep.get(key) ?? searchHost(request, site, version)
+  searches.set(request.observed, ofStep.set(key, search))
+  return search
+}
+
+const searchHost = async (
+  request: ReleaseRequest,
+  site: Site,
+  version: string,
+): Promise<ReleaseOnHost | undefined> => {
   const host = hostOf(request.observed, { name: site.member })
   const wanted = { binDir: site.layout.binDir, version }
   const kept = chooseKeptRelease(await listKeptReleases(site, wanted), request.desired, version, host.machine)

@@ -71,15 +71,12 @@ export const sendRelease = async (
         member.name,
       )
     onBytes(0)
-    // Another tool's unit may run a copy of the binary, which only its digest identifies.
-    const recordsDigest = layout.adopted !== undefined
     await uploadArchive(site, {
       ...location,
       archive: path,
       size,
       arch,
       timeoutMs,
-      recordsDigest,
       markerDir: MARKER_DIR,
       onBytes,
     }).finally(() => activity.clear(member.name))

@@ -36,12 +36,6 @@ export interface ReleaseArchive extends ReleaseLocation {
   readonly timeoutMs: number
   /** Where the host records `binDir` during the upload (sh/lib/marked-directory.sh); by default nowhere. */
   readonly markerDir?: string
-  /**
-   * Records the digest of etcd itself. Only a member that another tool installed needs it, because its unit
-   * may refer to a binary outside the store. Other members' processes are compared with the file in
-   * `bin-dir`.
-   */
-  readonly recordsDigest?: boolean
   /** Called every second with the number of bytes sent so far. */
   readonly onBytes?: (bytes: number) => void
 }
@@ -74,7 +68,7 @@ export const isReleaseInstalled = async (
 
 /**
  * Lists the releases on a host that are unchanged since they were verified. Each `sha256` has only the digits
- * in the name of its directory. The etcd of `version` is also hashed, if its digest was recorded.
+ * in the name of its directory. The etcd of `version` is also hashed, unless its manifest has no digest.
  */
 export const listKeptReleases = async (
   session: HostSession,
@@ -143,16 +137,7 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
   const sending = runScript(session, {
     label: `send etcd ${version}`,
     script: sh['upload-release'],
-    args: [
-      store,
-      releasePath(release),
-      sha256,
-      String(size),
-      version,
-      release.recordsDigest ? 'yes' : 'no',
-      uploadDir,
-      release.markerDir ?? '',
-    ],
+    args: [store, releasePath(release), sha256, String(size), version, uploadDir, release.markerDir ?? ''],
     stdin: Readable.from(mainStream(readPart, laterParts), { objectMode: false }),
     timeoutMs,
     what: `cannot install etcd ${version}`,

@@ -10,7 +10,7 @@
 . lib/unsupported-arch.sh
 . lib/write-manifest.sh
 
-releases_dir=$1 version=$2 etcd_path=$3 mode=$4 records_digest=yes
+releases_dir=$1 version=$2 etcd_path=$3 mode=$4
 # `usable_binary PATH ARGUMENT PATTERN` prints the real path of a binary whose version matches. Only root may
 # be able to change it, because root reads it and every user can read the copy. A script may start anything.
 usable_binary() (

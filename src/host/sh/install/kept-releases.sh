@@ -10,6 +10,7 @@ for release in v*-*; do
   [ ! -L "$release" ] || continue
   is_release_intact "$release" || continue
   case $release in "v$2"-*)
+    # Up to 1.3.0, only adopted members got a digest. Size and ctime are then the only evidence.
     recorded=$(sed -n 's/^etcd \([0-9a-f]\{64\}\) .*/\1/p' "$release/.manifest")
     [ -z "$recorded" ] || case $(sha256 <"$release/etcd") in "$recorded"*) ;; *) continue ;; esac ;;
   esac

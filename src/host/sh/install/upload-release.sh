@@ -1,7 +1,7 @@
 # Verifies the etcd release archive on stdin, and unpacks it into the host's directory of releases.
 # If stdin ends early, the rest of the archive is read from the parts that upload-part.sh has received.
 # Arguments: the directory of releases, the directory of this release, the archive's digest and size, version,
-# `yes` to record the digest of the etcd binary, the directory to work in, and MARKER-DIR.
+# the directory to work in, and MARKER-DIR.
 # MARKER-DIR holds a symlink to each directory with temporary files, so that later runs can find leftovers.
 # Exit codes: 21 wrong digest, 22 wrong size, 23 a write failed, 24 a binary is missing, 25 etcd does not run,
 # 26 wrong version, 27 wrong architecture.
@@ -15,7 +15,7 @@
 . lib/unsupported-arch.sh
 . lib/write-manifest.sh
 
-releases_dir=$1 release_dir=$2 digest=$3 size=$4 version=$5 records_digest=$6 work_dir=$7 marker_dir=$8
+releases_dir=$1 release_dir=$2 digest=$3 size=$4 version=$5 work_dir=$6 marker_dir=$7
 fail() { echo "$2" >&2; exit "$1"; }
 require_private "$releases_dir" "$release_dir"
 trap 'durable_remove -r "$work_dir" && unmark_directory "$releases_dir"' EXIT
