@@ -313,7 +313,7 @@ const parseForeignEntries = (rowsOf) => {
 
 /***/ }),
 
-/***/ 77106:
+/***/ 4510:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -338,9 +338,30 @@ var settings = __webpack_require__(42445);
 var data = __webpack_require__(49830);
 var v2_keys = __webpack_require__(28895);
 var wal = __webpack_require__(47348);
+var service_settings = __webpack_require__(63074);
 var failure = __webpack_require__(1633);
 var host_etcdctl = __webpack_require__(63869);
 var host_facts = __webpack_require__(38001);
+var parse_facts = __webpack_require__(34368);
+var rows = __webpack_require__(98621);
+var run_script = __webpack_require__(15687);
+var scripts = __webpack_require__(57568);
+;// CONCATENATED MODULE: ./src/host/setting-sources.ts
+
+
+
+
+
+const readSettingSources = async (site, { variables, settings }, unitDir = paths/* UNIT_DIR */.vC) => {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
+		label: 'look for files that override systemd-settings',
+		script: scripts.sh['setting-sources'],
+		args: [site.layout.serviceName, unitDir, variables.join('|'), settings.join('|')],
+		timeoutMs: 30_000,
+	});
+	return (0,parse_facts/* parseEnvironment */.Nq)((0,rows/* rowsByKey */.E)(stdout)('env')).given.filter(({ kind, text }) => kind === 'setting' || kind === 'reset' || variables.includes(/\w+/.exec(text)?.[0] ?? ''));
+};
+
 var tls = __webpack_require__(30979);
 var status_alarms = __webpack_require__(1991);
 var raft_members = __webpack_require__(94772);
@@ -549,8 +570,6 @@ const observeExitReason = async (site, { service, process, deletedOpenFile, raft
 
 var layout_policy = __webpack_require__(74133);
 var operations = __webpack_require__(10682);
-var run_script = __webpack_require__(15687);
-var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/resolve-names.ts
 
 
@@ -751,6 +770,8 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 
+
+
 const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 	// A deploy without the input `version` undoes an unfinished downgrade, which leaves marker files on the
 	// hosts. Its target is then the version of the members that were not downgraded yet.
@@ -910,7 +931,7 @@ const observeHost = async (desired, member, sites, found) => {
 	// which members serve.
 	const [handshake, metrics] = [observeServedCertificate(site, member), (0,observe_links/* metricsForObservation */.Pz)(site)];
 	const commands = memberCommands(member);
-	const facts = withIdentity(await (0,host_facts/* readFacts */.M)(site, { ports, snapshotDir, commands }));
+	const facts = await withSettingSources(desired, site, withIdentity(await (0,host_facts/* readFacts */.M)(site, { ports, snapshotDir, commands })));
 	const entry = {
 		member,
 		site,
@@ -931,6 +952,16 @@ const servedCertificate = async (entry) => {
 		return (await entry.handshake) ?? observeServedCertificate(site, member);
 	// Only the port of `clientUrl` is used, so the peer URL selects the peer port.
 	return observeServedCertificate(site, { address: (0,cluster_addresses/* peerAddressOf */.uN)(member), clientUrl: member.peerUrl });
+};
+const withSettingSources = async ({ operation, etcd }, site, facts) => {
+	const { systemdSettings = [] } = etcd;
+	if (operation !== 'deploy' || !(0,cluster_desired/* setsSystemdSettings */.US)(etcd) || systemdSettings.length === 0)
+		return facts;
+	const settingSources = await readSettingSources(site, {
+		variables: (0,service_settings/* variablesIn */.DF)(systemdSettings).map(({ name }) => name),
+		settings: systemdSettings.map((line) => (0,service_settings/* splitSetting */.n1)(line).name).filter((name) => name !== 'Environment'),
+	});
+	return { ...facts, host: { ...facts.host, settingSources } };
 };
 const withIdentity = (facts) => {
 	const dataIdentity = (0,wal/* walIdentity */.h8)(facts.walHead);
@@ -8654,22 +8685,60 @@ var service_settings = __webpack_require__(63074);
 
 
 
+
+
+
+
 const fileName = (path) => path.slice(path.lastIndexOf('/') + 1);
-const overriddenVariableWarnings = (host, requested) => {
-	const ourFile = (0,current_member/* managerOf */.dM)(host) === 'other-tool' ? foreign_start/* DROP_IN */.Wn : '';
-	const given = (host.environment?.given ?? []).filter(({ kind, file = '' }) => kind === 'file' || (file.endsWith('.conf') && fileName(file) > ourFile));
-	return (0,settings_environment/* nextStartVariables */.fZ)({ given }).flatMap(({ name, value, source }) => (0,plan_findings/* when */.z)(requested.some((variable) => variable.name === name && variable.value !== value), (0,message/* ofMember */.mB)(host.member, `${name} in systemd-settings has no effect, because ${source} sets it; remove it there`)));
+const overriddenSettings = (desired, host, lines) => {
+	const isInOurUnit = (0,current_member/* managerOf */.dM)(host) !== 'other-tool';
+	const isLater = ({ file = '' }) => file.endsWith('.conf') && (isInOurUnit || fileName(file) > foreign_start/* DROP_IN */.Wn);
+	// A deploy discards the edits of our unit.
+	const rows = (host.settingSources ?? host.environment?.given ?? []).filter(({ file, by }) => !isInOurUnit || ![file, by].includes((0,paths/* unitPath */._c)(desired.layout)));
+	const given = rows.filter((row) => row.kind === 'file' || row.kind === 'reset' || isLater(row));
+	const otherVariables = (0,settings_environment/* nextStartVariables */.fZ)({ given });
+	const sourceOfVariable = ({ name, value }) => {
+		const other = otherVariables.find((variable) => variable.name === name);
+		if (other)
+			return other.value === value ? undefined : other.source;
+		const removal = rows.find((row) => row.kind === 'unset'
+			? row.text === name
+			: row.kind === 'reset' && row.text === 'Environment' && isLater(row));
+		return removal && (0,settings_environment/* describeSource */.B6)(removal);
+	};
+	const sourceOfSetting = ({ name, value }) => {
+		const others = rows.filter((row) => row.kind === 'setting' && isLater(row) && (0,service_settings/* splitSetting */.n1)(row.text).name === name);
+		const valueOf = ({ text }) => (0,service_settings/* splitSetting */.n1)(text).value;
+		const last = others.findLast((row) => !(0,service_settings/* isListSetting */.Vj)(name) || valueOf(row) === '');
+		return last && valueOf(last) !== value ? (0,settings_environment/* describeSource */.B6)(last) : undefined;
+	};
+	const sources = new Map([
+		...(0,service_settings/* variablesIn */.DF)(lines).map((variable) => [variable.name, sourceOfVariable(variable)]),
+		...lines.map(service_settings/* splitSetting */.n1).map((setting) => [setting.name, sourceOfSetting(setting)]),
+	]);
+	return [...sources].flatMap(([name, source]) => (0,plan_findings/* when */.z)(source !== undefined, `${name} in systemd-settings has no effect, because ${source} overrides it`));
 };
-const withSystemdSettingsWarnings = (plan, desired, { hosts }) => {
+const checkSystemdSettings = (plan, desired, { hosts }) => {
 	const { systemdSettings = [], areSystemdSettingsRetained } = desired.etcd;
 	if (desired.operation !== 'deploy')
 		return plan;
-	const variables = (0,service_settings/* variablesIn */.DF)(systemdSettings);
+	// A new layout deletes some of the files that override it now. The next plan checks the rest.
+	const overridden = ((0,stage/* membersInNewLayout */.XL)((0,plan_plan/* allStages */.Dk)(plan)).length > 0 ? [] : hosts)
+		.filter(({ member }) => desired.members.some(({ name }) => name === member))
+		.flatMap((host) => overriddenSettings(desired, host, systemdSettings).map((problem) => ({ member: host.member, problem })));
+	if (overridden.length > 0 && !areSystemdSettingsRetained && !(0,plan_plan/* bringsMembersBack */.U1)(plan))
+		return (0,blocked/* blocked */.Z5)('systemd-settings would not take effect', {
+			findings: overridden.map(({ member, problem }) => ({
+				about: (0,plan_plan/* aboutMembers */.zp)(member),
+				kind: 'setting-overridden',
+				problem,
+				next: 'remove that line, or remove the setting from systemd-settings',
+			})),
+		});
 	const warnings = [
 		...(0,plan_findings/* when */.z)(areSystemdSettingsRetained, `systemd-settings is not set, so the members keep ${(0,settings_block/* describeSystemdSettings */.eF)(systemdSettings)}; list the settings that you want there, or set it to none to remove them`),
-		...(0,environment/* tlsPolicyWarnings */.rp)(desired, variables.map((variable) => ({ ...variable, source: 'systemd-settings' }))),
-		// A new layout deletes some of the files that override it now.
-		...(desired.migrateLayout ? [] : hosts).flatMap((host) => overriddenVariableWarnings(host, variables)),
+		...(0,environment/* tlsPolicyWarnings */.rp)(desired, (0,service_settings/* variablesIn */.DF)(systemdSettings).map((variable) => ({ ...variable, source: 'systemd-settings' }))),
+		...overridden.map(({ member, problem }) => (0,message/* ofMember */.mB)(member, `${problem}; remove it there`)),
 	];
 	return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
 };
@@ -8843,10 +8912,10 @@ const PASSES = [
 	(plan, runDesired, observed, { options }) => withStuckMembers(plan, runDesired, observed, options.now),
 	(plan, _, observed) => (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed),
 	// Warnings and notes, in the order in which they are printed. They must be on the first step before it is
-	// copied into `steps`.
+	// copied into `steps`. `checkSystemdSettings` may also refuse the run.
 	ifReady(withRetainedArgsWarning),
 	ifReady(dropped_flags/* withDroppedFlagWarnings */.W),
-	ifReady(withSystemdSettingsWarnings),
+	ifReady(checkSystemdSettings),
 	ifReady(withWeaknessWarnings),
 	ifReady(withClientNotes),
 	ifReady((plan, runDesired, observed, { target, options }) => planRemainingSteps(runDesired, { plan, target, observed }, options)),
@@ -16027,7 +16096,7 @@ __webpack_require__.d(__webpack_exports__, {
 var cluster_desired = __webpack_require__(90672);
 var flags = __webpack_require__(25813);
 var facts = __webpack_require__(38001);
-var observe = __webpack_require__(77106);
+var observe = __webpack_require__(4510);
 var search = __webpack_require__(29292);
 var obstacles = __webpack_require__(72142);
 var neighbours = __webpack_require__(54374);
@@ -16285,4 +16354,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '94746a6b2b7d50e50382b18627b93361f5e4cbce77b080a8c0ac6845ee3f061b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f6b4ee040eb1d308f018302f6c82eb71d3d2658384b371c070e5705dd7ab4045') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -13521,4 +13521,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '94746a6b2b7d50e50382b18627b93361f5e4cbce77b080a8c0ac6845ee3f061b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f6b4ee040eb1d308f018302f6c82eb71d3d2658384b371c070e5705dd7ab4045') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -10,7 +10,14 @@ import type { EtcdStart, ForeignEtcdFact, DormantEtcdFact, UnexplainedData } fro
 import type { ExposedFact, FileAtPath, ForeignEntry, DirectoryFact } from './facts/files.js'
 import type { AccountFact, HostCapabilities } from './facts/capabilities.js'
 import type { PathFact } from './facts/paths.js'
-import type { ServiceFact, ProcessFact, BinaryFact, ListenerFact, EnvironmentFact } from './facts/service.js'
+import type {
+  ServiceFact,
+  ProcessFact,
+  BinaryFact,
+  ListenerFact,
+  EnvironmentFact,
+  EnvironmentRow,
+} from './facts/service.js'
 import type { EtcdProcess, DiscoveredMember, FileRole } from './paths.js'
 import type { RaftMembersObserved } from './status/raft-members.js'
 
@@ -119,7 +126,7 @@ export interface HostObserved extends HostHistory {
   readonly hasMemberData: boolean
   /** The size of the database file in the data directory, which a stopped member cannot report. */
   readonly databaseBytes?: number
-  /** The mount points of the data and WAL that its unit names, unless they are in the requested directories. */
+  /** The mount points of the data and WAL in its unit, unless those are in the requested directories. */
   readonly unitDataMounts?: readonly { readonly path: string; readonly point: string }[]
   /** Directories that its unit names, and that hold data; absent if its service runs, or has no unit. */
   readonly stoppedUnitDataDirs?: readonly string[]
@@ -207,6 +214,8 @@ export interface HostObserved extends HostHistory {
   readonly keyPairError?: string
   /** etcd's environment; absent if it was not read. */
   readonly environment?: EnvironmentFact
+  /** The lines of its service's files that concern `systemd-settings`; absent unless that input is set. */
+  readonly settingSources?: readonly EnvironmentRow[]
   /** The quota of a found member, which may come from a config file; absent if none is known. */
   readonly quotaBytes?: number
   /** IDs of the members that this one has a live connection to; absent if it does not report them. */

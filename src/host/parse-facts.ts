@@ -25,7 +25,7 @@ export const parseAccount = (row: readonly string[] | undefined): AccountFact | 
 }
 
 const VARIABLE_SOURCES = ['manager', 'passed', 'unit', 'file', 'process'] as const
-const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier'] as const
+const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier', 'setting'] as const
 
 /**
  * Parses the rows of sh/facts/environment.sh into the variables that a service is given, and those of its

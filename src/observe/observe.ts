@@ -10,7 +10,7 @@
  */
 
 import { peerAddressOf } from '../cluster/addresses.js'
-import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
+import { type Desired, setsSystemdSettings, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { V2Keys } from '../cluster/keys/v2-keys.js'
 import { type Member, portOf } from '../cluster/member.js'
 import type { AdoptedHost, HandshakeFact } from '../cluster/observed-host.js'
@@ -25,9 +25,11 @@ import { atCurrentAddress } from '../etcd/settings/settings.js'
 import { checkV2Store, parseV2Check } from '../etcd/storage/data.js'
 import { describeV2Keys, hasV2Content } from '../etcd/storage/v2-keys.js'
 import { walIdentity } from '../etcd/storage/wal.js'
+import { splitSetting, variablesIn } from '../etcd/unit/service-settings.js'
 import { errorSentence, withoutPeriod } from '../failure.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
+import { readSettingSources } from '../host/setting-sources.js'
 import type { Site } from '../host/site.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
@@ -339,7 +341,11 @@ const observeHost = async (
   // which members serve.
   const [handshake, metrics] = [observeServedCertificate(site, member), metricsForObservation(site)]
   const commands = memberCommands(member)
-  const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
+  const facts = await withSettingSources(
+    desired,
+    site,
+    withIdentity(await readFacts(site, { ports, snapshotDir, commands })),
+  )
   const entry = {
     member,
     site,
@@ -370,6 +376,20 @@ const servedCertificate = async (entry: HostWithTlsCheck): Promise<HandshakeFact
   if (isActive(entry)) return (await entry.handshake) ?? observeServedCertificate(site, member)
   // Only the port of `clientUrl` is used, so the peer URL selects the peer port.
   return observeServedCertificate(site, { address: peerAddressOf(member), clientUrl: member.peerUrl })
+}
+
+const withSettingSources = async (
+  { operation, etcd }: RunSettings,
+  site: Site,
+  facts: FactsReply,
+): Promise<FactsReply> => {
+  const { systemdSettings = [] } = etcd
+  if (operation !== 'deploy' || !setsSystemdSettings(etcd) || systemdSettings.length === 0) return facts
+  const settingSources = await readSettingSources(site, {
+    variables: variablesIn(systemdSettings).map(({ name }) => name),
+    settings: systemdSettings.map((line) => splitSetting(line).name).filter((name) => name !== 'Environment'),
+  })
+  return { ...facts, host: { ...facts.host, settingSources } }
 }
 
 const withIdentity = (facts: FactsReply): FactsReply => {

@@ -122,6 +122,7 @@ const REMEDIES = {
   'listener-taken': 'manual',
   'service-user-differs': 'run',
   'setting-dropped': 'manual',
+  'setting-overridden': 'manual', // Another file overrides a line of `systemd-settings`.
   'start-wrapped': 'manual', // The unit starts etcd through another program.
   'variable-conflicts-with-flag': 'manual',
   'variable-dropped': 'manual',

@@ -41,7 +41,7 @@ import { predictObservedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
 import { blockNewUnsafeFlags } from './unset-inputs/release-and-token.js'
 import { withDroppedFlagWarnings } from './warnings/dropped-flags.js'
-import { withSystemdSettingsWarnings } from './warnings/systemd-settings.js'
+import { checkSystemdSettings } from './warnings/systemd-settings.js'
 import { withWeaknessWarnings } from './warnings/weaknesses.js'
 
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
@@ -96,10 +96,10 @@ const PASSES: readonly Pass[] = [
   (plan, runDesired, observed, { options }) => withStuckMembers(plan, runDesired, observed, options.now),
   (plan, _, observed) => withUnfinishedRestore(plan, observed),
   // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
-  // copied into `steps`.
+  // copied into `steps`. `checkSystemdSettings` may also refuse the run.
   ifReady(withRetainedArgsWarning),
   ifReady(withDroppedFlagWarnings),
-  ifReady(withSystemdSettingsWarnings),
+  ifReady(checkSystemdSettings),
   ifReady(withWeaknessWarnings),
   ifReady(withClientNotes),
   ifReady((plan, runDesired, observed, { target, options }) =>

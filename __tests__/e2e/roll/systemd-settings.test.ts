@@ -21,6 +21,19 @@ test('systemd-settings is rolled out, retained, rolled back, given to a new memb
   for (const settings of [SETTINGS, ''])
     expect(succeeded(await go(settings)).outputs['changed']).toBe('false')
 
+  const dropIn = '/etc/systemd/system/etcd.service.d/local.conf'
+  await cluster.lab.on(
+    2,
+    `mkdir -p $(dirname ${dropIn}); printf '[Service]\\nNice=1\\nEnvironment=NOTE=x\\n' >${dropIn}`,
+  )
+  const { failure } = failed(await go(SETTINGS))
+  for (const [name, line] of [
+    ['Nice', 2],
+    ['NOTE', 3],
+  ])
+    expect(failure).toContain(`${name} in systemd-settings has no effect, because ${dropIn}, line ${line}`)
+  await cluster.lab.on(2, `rm ${dropIn}`)
+
   expect(failed(await go(BAD_SETTINGS)).failure).toContain('/srv/missing')
   await expectOnAll(IN_EFFECT)
 

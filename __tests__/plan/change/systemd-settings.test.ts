@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
+import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart, parseUnit } from '../../../src/etcd/unit/parse-unit.js'
@@ -145,19 +146,56 @@ describe('systemd-settings in our unit', () => {
     )
   })
 
-  it('warns of a drop-in that overrides a variable', () => {
-    const file = '/etc/systemd/system/etcd.service.d/go.conf'
-    const warningsWith = (text: string) =>
-      warningsOf(
-        withHosts(having(''), {
-          environment: { given: [{ kind: 'unit', file, line: 2, text, hidden: false }] },
-        }),
-        asking(SETTINGS),
-      )
-    expect(warningsWith('GOMEMLIMIT=4GiB')).toEqual([])
-    expect(warningsWith('GOMEMLIMIT=1GiB')).toContain(
-      `${w.names[0]}: GOMEMLIMIT in systemd-settings has no effect, because ${file}, line 2 sets it; remove it there`,
-    )
+  const file = '/etc/systemd/system/etcd.service.d/go.conf'
+  const row = (kind: EnvironmentRow['kind'], text: string, more = {}) => ({
+    kind,
+    file,
+    line: 2,
+    text,
+    hidden: false,
+    ...more,
+  })
+  const ALL = `${SETTINGS}\nEnvironment=NOTE=a\nReadWritePaths=/srv`
+  const planWith = (...settingSources: readonly EnvironmentRow[]) =>
+    planOf(withHosts(having(''), { settingSources }), asking(ALL))
+
+  it.each([
+    ['GOMEMLIMIT', row('unit', 'GOMEMLIMIT=1GiB')],
+    ['GOMEMLIMIT', row('file', 'GOMEMLIMIT=1GiB')],
+    ['GOMEMLIMIT', row('unset', 'GOMEMLIMIT')],
+    ['GOMEMLIMIT', row('reset', 'Environment')],
+    ['NOTE', row('file', 'NOTE=', { hidden: true })],
+    ['Nice', row('setting', 'Nice = 1')],
+    ['ReadWritePaths', row('setting', 'ReadWritePaths=')],
+  ])('is refused if another file overrides %s: %j', (name, source) =>
+    expect(findingsOf(planWith(source))[0]).toMatchObject({
+      kind: 'setting-overridden',
+      problem: `${name} in systemd-settings has no effect, because ${file}, line 2 overrides it`,
+      next: 'remove that line, or remove the setting from systemd-settings',
+    }),
+  )
+
+  it.each([
+    [
+      'the same values',
+      [row('unit', 'GOMEMLIMIT=4GiB'), row('setting', 'Nice=1'), row('setting', 'Nice=-5')],
+    ],
+    ['more paths', [row('setting', 'ReadWritePaths=/opt')]],
+    ['an environment file that is reset', [row('file', 'GOMEMLIMIT=1GiB'), row('reset', 'EnvironmentFile')]],
+    [
+      'an edit that the deploy discards',
+      [row('file', 'GOMEMLIMIT=1GiB', { by: '/etc/systemd/system/etcd.service' })],
+    ],
+  ])('accepts %s in other files', (_, rows) => expect(readyOf(planWith(...rows)).warnings ?? []).toEqual([]))
+
+  const overridden = withHosts(having(SETTINGS), { environment: { given: [row('unit', 'GOMEMLIMIT=1GiB')] } })
+  const WARNING = `${w.names[0]}: GOMEMLIMIT in systemd-settings has no effect, because ${file}, line 2 overrides it; remove it there`
+
+  it('only warns if a retained value is overridden, so that other changes go ahead', () => {
+    const change = asking('', { 'etcd-args': '--max-wals=9' })
+    expect(restarted(overridden, change)).toEqual(w.names)
+    expect(warningsOf(overridden, change)).toContain(WARNING)
+    expect(planOf(overridden, asking(SETTINGS)).kind).toBe('blocked')
   })
 })
 

@@ -82,6 +82,7 @@ export interface EnvironmentRow {
     | 'start'
     | 'missing'
     | 'specifier'
+    | 'setting'
   /** Absent for `manager`, `process` and `specifier`. */
   readonly file?: string
   /** The line number, from 1. */

@@ -129,7 +129,7 @@ const withoutUrlLogin = (name: string, value: string): string =>
 
 const withoutQuotes = (word: string): string => word.replace(/^(["'])(.*)\1$/, '$2')
 
-const describeSource = ({ kind, file, line }: EnvironmentRow): string => {
+export const describeSource = ({ kind, file, line }: EnvironmentRow): string => {
   if (kind === 'manager') return MANAGER
   if (kind === 'process') return 'the environment of its process'
   const location = `${file}, line ${line}`

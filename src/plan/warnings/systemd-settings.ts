@@ -1,44 +1,88 @@
-/** Warns if members keep settings that `systemd-settings` does not list, or would not get those it lists. */
+/** Refuses `systemd-settings` that would not take effect, and warns of settings that the members retain. */
 import type { Desired } from '../../cluster/desired.js'
+import type { EnvironmentRow } from '../../cluster/facts/service.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { nextStartVariables } from '../../etcd/settings/environment.js'
+import { unitPath } from '../../cluster/paths.js'
+import { describeSource, nextStartVariables } from '../../etcd/settings/environment.js'
 import { DROP_IN } from '../../etcd/unit/foreign-start.js'
-import { type ServiceSetting, variablesIn } from '../../etcd/unit/service-settings.js'
+import {
+  isListSetting,
+  type ServiceSetting,
+  splitSetting,
+  variablesIn,
+} from '../../etcd/unit/service-settings.js'
 import { describeSystemdSettings } from '../../etcd/unit/settings-block.js'
 import { ofMember } from '../../message.js'
+import { blocked } from '../blocked.js'
 import { tlsPolicyWarnings } from '../checks/environment.js'
 import { when } from '../findings.js'
-import type { ReadyPlan } from '../plan.js'
+import { aboutMembers, allStages, bringsMembersBack, type Plan, type ReadyPlan } from '../plan.js'
+import { membersInNewLayout } from '../stage.js'
 import { managerOf } from '../state/current-member.js'
 
 const fileName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-/** Environment files override Environment=, and so do drop-ins that come after the file that we write. */
-const overriddenVariableWarnings = (host: HostObserved, requested: readonly ServiceSetting[]) => {
-  const ourFile = managerOf(host) === 'other-tool' ? DROP_IN : ''
-  const given = (host.environment?.given ?? []).filter(
-    ({ kind, file = '' }) => kind === 'file' || (file.endsWith('.conf') && fileName(file) > ourFile),
+/**
+ * Returns a clause for each setting in `lines` that another file on a host overrides. Environment files
+ * override Environment=, and drop-ins override all that precedes them, except that lists add up.
+ */
+const overriddenSettings = (desired: Desired, host: HostObserved, lines: readonly string[]) => {
+  const isInOurUnit = managerOf(host) !== 'other-tool'
+  const isLater = ({ file = '' }: EnvironmentRow): boolean =>
+    file.endsWith('.conf') && (isInOurUnit || fileName(file) > DROP_IN)
+  // A deploy discards the edits of our unit.
+  const rows = (host.settingSources ?? host.environment?.given ?? []).filter(
+    ({ file, by }) => !isInOurUnit || ![file, by].includes(unitPath(desired.layout)),
   )
-  return nextStartVariables({ given }).flatMap(({ name, value, source }) =>
-    when(
-      requested.some((variable) => variable.name === name && variable.value !== value),
-      ofMember(
-        host.member,
-        `${name} in systemd-settings has no effect, because ${source} sets it; remove it there`,
-      ),
-    ),
+  const given = rows.filter((row) => row.kind === 'file' || row.kind === 'reset' || isLater(row))
+  const otherVariables = nextStartVariables({ given })
+  const sourceOfVariable = ({ name, value }: ServiceSetting): string | undefined => {
+    const other = otherVariables.find((variable) => variable.name === name)
+    if (other) return other.value === value ? undefined : other.source
+    const removal = rows.find((row) =>
+      row.kind === 'unset'
+        ? row.text === name
+        : row.kind === 'reset' && row.text === 'Environment' && isLater(row),
+    )
+    return removal && describeSource(removal)
+  }
+  const sourceOfSetting = ({ name, value }: ServiceSetting): string | undefined => {
+    const others = rows.filter(
+      (row) => row.kind === 'setting' && isLater(row) && splitSetting(row.text).name === name,
+    )
+    const valueOf = ({ text }: EnvironmentRow): string => splitSetting(text).value
+    const last = others.findLast((row) => !isListSetting(name) || valueOf(row) === '')
+    return last && valueOf(last) !== value ? describeSource(last) : undefined
+  }
+  const sources = new Map([
+    ...variablesIn(lines).map((variable) => [variable.name, sourceOfVariable(variable)] as const),
+    ...lines.map(splitSetting).map((setting) => [setting.name, sourceOfSetting(setting)] as const),
+  ])
+  return [...sources].flatMap(([name, source]) =>
+    when(source !== undefined, `${name} in systemd-settings has no effect, because ${source} overrides it`),
   )
 }
 
-export const withSystemdSettingsWarnings = (
-  plan: ReadyPlan,
-  desired: Desired,
-  { hosts }: Observed,
-): ReadyPlan => {
+/** A retained setting is only a warning, and so is any while stopped members are started. */
+export const checkSystemdSettings = (plan: ReadyPlan, desired: Desired, { hosts }: Observed): Plan => {
   const { systemdSettings = [], areSystemdSettingsRetained } = desired.etcd
   if (desired.operation !== 'deploy') return plan
-  const variables = variablesIn(systemdSettings)
+  // A new layout deletes some of the files that override it now. The next plan checks the rest.
+  const overridden = (membersInNewLayout(allStages(plan)).length > 0 ? [] : hosts)
+    .filter(({ member }) => desired.members.some(({ name }) => name === member))
+    .flatMap((host) =>
+      overriddenSettings(desired, host, systemdSettings).map((problem) => ({ member: host.member, problem })),
+    )
+  if (overridden.length > 0 && !areSystemdSettingsRetained && !bringsMembersBack(plan))
+    return blocked('systemd-settings would not take effect', {
+      findings: overridden.map(({ member, problem }) => ({
+        about: aboutMembers(member),
+        kind: 'setting-overridden',
+        problem,
+        next: 'remove that line, or remove the setting from systemd-settings',
+      })),
+    })
   const warnings = [
     ...when(
       areSystemdSettingsRetained,
@@ -46,10 +90,9 @@ export const withSystemdSettingsWarnings = (
     ),
     ...tlsPolicyWarnings(
       desired,
-      variables.map((variable) => ({ ...variable, source: 'systemd-settings' })),
+      variablesIn(systemdSettings).map((variable) => ({ ...variable, source: 'systemd-settings' })),
     ),
-    // A new layout deletes some of the files that override it now.
-    ...(desired.migrateLayout ? [] : hosts).flatMap((host) => overriddenVariableWarnings(host, variables)),
+    ...overridden.map(({ member, problem }) => ofMember(member, `${problem}; remove it there`)),
   ]
   return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] }
 }

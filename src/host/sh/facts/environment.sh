@@ -18,7 +18,7 @@ env_print_file() { # PATH LINE SOURCE-UNIT: prints the variables of an Environme
   for env_source in $env_path; do
     [ -f "$env_source" ] || continue
     env_exists=yes
-    environment_assignments "$env_source" "ETCD_[A-Z0-9_]+|$env_go_and_proxy_names" | while IFS= read -r env_text; do
+    environment_assignments "$env_source" "ETCD_[A-Z0-9_]+|$env_names" | while IFS= read -r env_text; do
       env_redacted_row file "$env_source" "${env_text%%:*}" "$3" "${env_text#*:}"
     done
   done
@@ -59,9 +59,9 @@ env_print_unit() { # PATH: prints the environment settings of a unit file or dro
     case $env_key in
       Environment)
         [ -n "$env_trimmed" ] || env_row reset "$1" "$env_line_number" '' Environment
-        # Skip a line that cannot set a variable of etcd, a proxy or the Go runtime.
-        case $env_setting_value in
-          *ETCD_* | *_PROXY* | *_proxy* | *GO*)
+        # Skip a line that cannot set a variable of etcd, a proxy or the Go runtime, or a requested one.
+        case ${env_requested_names:+requested},$env_setting_value in
+          requested,* | *ETCD_* | *_PROXY* | *_proxy* | *GO*)
             printf '%s\n' "$env_setting_value" |
               grep -oE "($env_value_token)+" |
               env_print_etcd_variables unit "$1" "$env_line_number" "$1" ;;

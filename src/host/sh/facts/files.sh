@@ -80,6 +80,7 @@ done
     "--data-dir=$data_dir" | "--wal-dir=$wal_dir/wal") continue ;;
     --data-dir=/*) path=${flag#*=}/member ;; --wal-dir=/*) path=${flag#*=} ;; *) continue ;;
   esac
+  # shellcheck disable=SC2094 # the first path is only a label
   [ ! -d "$path" ] || report_mount_id "$path" 9<"$path"
 done <"$unit"
 . facts/storage.sh

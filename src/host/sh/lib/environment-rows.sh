@@ -5,6 +5,9 @@
 # `file` or `process`. SOURCE-UNIT is the unit file that refers to FILE.
 
 env_go_and_proxy_names='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'
+# Of the variables in `$env_requested_names`, which the user's input sets, only the names are printed.
+env_names=$env_go_and_proxy_names${env_requested_names:+|$env_requested_names}
+env_is_listed() { case "|$2|" in *"|$1|"*) ;; *) return 1 ;; esac; } # NAME NAMES
 env_row() { printf 'env\t%s\t%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "$4" "$5"; }
 # Matches the known options of --auth-token, which are safe to print (etcd server/auth/options.go). A value
 # with any other text is hidden, because it may be a secret.
@@ -16,6 +19,10 @@ env_is_token_setting() { # ASSIGNMENT
 env_redacted_row() { # KIND FILE LINE SOURCE-UNIT ASSIGNMENT
   env_kind=$1 env_assignment=$5 env_name=${5#[\"\']}
   env_name=${env_name%%=*} env_value=${5#*=}
+  if env_is_listed "$env_name" "${env_requested_names-}" && ! env_is_listed "$env_name" "$env_go_and_proxy_names"; then
+    env_row "$1-hidden" "$2" "$3" "$4" "$env_name="
+    return
+  fi
   case $env_name in
     *PASS* | *SECRET* | *CREDENTIAL*) return 0 ;;
     ETCD_AUTH_TOKEN | ETCD_AUTH_TOKEN_TTL) env_is_token_setting "$5" || env_kind=$1-hidden env_assignment=$env_name= ;;
@@ -39,7 +46,7 @@ env_print_etcd_variables() { # KIND FILE LINE SOURCE-UNIT, with one assignment p
     case $env_name in
       ETCD_ | *[!A-Za-z0-9_]* | ETCD_*[!A-Z0-9_]*) continue ;;
       ETCD_*) ;;
-      *) case "|$env_go_and_proxy_names|" in *"|$env_name|"*) ;; *) continue ;; esac ;;
+      *) env_is_listed "$env_name" "$env_names" || continue ;;
     esac
     env_redacted_row "$1" "$2" "$3" "$4" "$env_candidate"
   done
