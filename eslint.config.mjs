@@ -220,7 +220,7 @@ const MAY_TEST_ADOPTION = [
   'plan/state/{added-tls,adopted,installation}',
   'run/locate/for-changes',
   // They plan, check, predict, write or verify either a unit or a drop-in.
-  'apply/{installer,release}',
+  'apply/installer',
   'etcd/flags/flags',
   'host/staged-files',
   'plan/change/member',

@@ -27230,7 +27230,9 @@ const flagValueFindings = (desired, member, host) => {
 	});
 	return (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedSettingFindings */ .bw)({ version: desired.release.version, settings }, { version: host.binaries.etcd?.version ?? '', settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host) });
 };
-const forceFlagFindings = (host) => forceFlagFindingsIn((0,_state_installation_js__WEBPACK_IMPORTED_MODULE_13__/* .installationOn */ .ae)(host).nextStart);
+const forceFlagFindings = (host) => 
+// The next start lacks the arguments of a script, which may pass them on to etcd.
+[(0,_state_installation_js__WEBPACK_IMPORTED_MODULE_13__/* .installationOn */ .ae)(host).nextStart, (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .unitSettings */ .Ys)(host)].flatMap(forceFlagFindingsIn).slice(0, 1);
 const forceFlagFindingsIn = (settings) => {
 	const { value = '', source } = settings?.get('force-new-cluster') ?? {};
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
@@ -45388,4 +45390,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f6b4ee040eb1d308f018302f6c82eb71d3d2658384b371c070e5705dd7ab4045') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '39f92258714fb1176a192c886188a861b1ca5b8795ad09d186e60cb2a42702a5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -382,6 +382,19 @@ describe('a membership change in an adopted cluster', () => {
       ),
   )
 
+  it('refuses force-new-cluster among the arguments of a script that starts etcd', () => {
+    const behindScript: Build = (member) =>
+      JSON.parse(
+        JSON.stringify(stopped(' --force-new-cluster')(member)).replaceAll(
+          '=/usr/bin/etcd',
+          '=/opt/run-etcd',
+        ),
+      )
+    expect(findings(plan(withoutQuorum(behindScript, stopped(), lost())))).toContainEqual(
+      expect.objectContaining({ kind: 'force-flag-left' }),
+    )
+  })
+
   it('has the expected wording for each refusal', () =>
     expectWording(
       'members-adopted',

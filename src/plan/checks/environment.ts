@@ -21,7 +21,12 @@ import {
   type Variable,
   variableForFlag,
 } from '../../etcd/settings/environment.js'
-import { resolveSettings, runningSettings, type Settings } from '../../etcd/settings/settings.js'
+import {
+  resolveSettings,
+  runningSettings,
+  type Settings,
+  unitSettings,
+} from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { variablesIn } from '../../etcd/unit/service-settings.js'
 import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
@@ -115,7 +120,8 @@ export const flagValueFindings = (
 
 /** Reports a member whose next start would use `force-new-cluster`, as left over from a repair. */
 export const forceFlagFindings = (host: HostObserved): readonly HostFinding[] =>
-  forceFlagFindingsIn(installationOn(host).nextStart)
+  // The next start lacks the arguments of a script, which may pass them on to etcd.
+  [installationOn(host).nextStart, unitSettings(host)].flatMap(forceFlagFindingsIn).slice(0, 1)
 
 const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFinding[] => {
   const { value = '', source } = settings?.get('force-new-cluster') ?? {}
