@@ -884,11 +884,16 @@ const completeObservation = async (desired, members, { cluster, silent: silentMe
 			return (0,observe_raft_members/* observeRaftMembers */.z8)(site, source);
 		})),
 	]);
+	const servingSites = serving
+		.flatMap(({ observed, status }) => (status.clusterId === cluster?.clusterId ? observed.site : []))
+		.filter(discovered/* isLayoutKnown */.s8);
+	const removedIds = await (0,observe_raft_members/* observeRemovedIds */.Dn)(members, cluster, servingSites);
 	const fullCluster = cluster && {
 		...cluster,
 		...data,
 		// Members that are on none of the given hosts, but answer at their client URL.
 		...(idsOutsideHosts.length > 0 ? { answering: idsOutsideHosts } : {}),
+		...(removedIds.length > 0 && { removedIds }),
 	};
 	// This must follow the link tests, because their temporary listeners would be mistaken for peers.
 	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(members, fullCluster, reportedPeers);
@@ -2708,7 +2713,7 @@ const deadLinkFindings = (desired, observed, changes) => {
 	const rejected = changes.flatMap(({ member, isCertRejected }) => (isCertRejected ? [member.name] : []));
 	return (0,links/* linkFindings */.To)(desired, observed, new Map(repairs), rejected);
 };
-const refusalOfImpossibleChange = ({ desired, observed, changes, trust }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
+const refusalOfImpossibleChange = ({ desired, observed, changes, trust }) => (0,blocked/* blockedIfAny */.mV)('the inputs cannot be applied to the cluster as it is now', [
 	...membershipFindings(desired, observed),
 	...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings)),
 	...trust.findings,
@@ -4633,7 +4638,7 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 	const { id, clientUrls } = listed;
 	const entry = `its entry in the member list, member ${id} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(cluster.clusterId)},`;
 	const directories = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`;
-	const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${directories} elsewhere, and run again`;
+	const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${layout.serviceName}`} there, move the contents of ${directories} elsewhere, and run again`;
 	// A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
 	if (clientUrls.length === 0) {
 		if (isServingAs(host, cluster, id))
@@ -4642,7 +4647,12 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 		if (newer !== undefined) {
 			return report('data-of-incompletely-listed-member', `${entry} has no client URL: etcd ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`, `if the cluster was only being upgraded, start the member on the release that it has (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${layout.serviceName}`}) and run again; otherwise ${replaceAdvice}`);
 		}
-		return report('data-of-unstarted-member', `${entry} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`, replaceAdvice);
+		const bootstrap = `the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`;
+		// A member that is added gets a new ID.
+		const cause = host.dataIdentity?.memberId === id
+			? bootstrap
+			: `either the member was removed and added again, or ${bootstrap}`;
+		return report('data-of-unstarted-member', `${entry} has never started: ${cause}`, replaceAdvice);
 	}
 	if (!isStopped)
 		return [];
@@ -7973,7 +7983,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 				kind: 'force-not-needed',
 				about: (0,plan_plan/* aboutMembers */.zp)(...majority.members),
 				problem: `still hold their data, and ${majority.quorum} of them are a quorum: the cluster can recover without losing data`,
-				next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
+				next: 'remove force-new-cluster and run again; if a member has damaged data, first stop etcd on that host and move the data aside',
 				advice: { set: { 'force-new-cluster': '', confirm: '', 'gone-members': '' } },
 			},
 		];
@@ -8020,7 +8030,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 		kind: 'survivor-not-newest',
 		about: (0,plan_plan/* aboutMembers */.zp)(member),
 		problem: `holds older data (${(0,lost_quorum/* describeExtent */.EF)(survivor)}) than ${newest.member} (${(0,lost_quorum/* describeExtent */.EF)(newest)})`,
-		next: `set force-new-cluster to ${newest.member}; if that member's data is damaged, move it aside there first`,
+		next: `set force-new-cluster to ${newest.member}; if that member's data is damaged, first stop etcd there and move the data aside`,
 	});
 };
 const ADVICE = {
@@ -8037,7 +8047,7 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 		kind: 'data-unreadable',
 		about: (0,plan_plan/* aboutMembers */.zp)(name),
 		problem: 'holds data of a member that could not be read, and may be the most recent',
-		next: 'run again; if the data is damaged, move it aside on that host first',
+		next: 'run again; if the data is damaged, first stop etcd on that host and move the data aside',
 	})),
 	// A member that seems never to have started may have, so the user must confirm that it is gone.
 	...[...missing, ...unstarted, ...possibleMembers]
@@ -9849,9 +9859,9 @@ const roleOfHostWithData = (host, cluster, member, entry) => {
 	}
 	const oldDataReason = `it holds the data of member ${removedId}, which was removed`;
 	// A listed member gets client URLs at its first start. Until then, the cluster may be one that was
-	// bootstrapped again without this data, which must stay.
-	const hasNeverStarted = entry?.clientUrls.length === 0;
-	const isReplaceable = host.service.activeState !== 'active' && !hasNeverStarted;
+	// bootstrapped again without this data, which must stay. Such a cluster has not removed the data's member.
+	const mayBeOnlyCopy = entry?.clientUrls.length === 0 && !cluster.removedIds?.some((id) => id === removedId);
+	const isReplaceable = host.service.activeState !== 'active' && !mayBeOnlyCopy;
 	if (removedId === undefined || !isReplaceable || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .isAheadOfCluster */ .j2)(host, cluster))
 		return entry === undefined ? 'undetermined' : 'already-member';
 	return entry === undefined
@@ -10542,16 +10552,17 @@ h7: function() { return /* binding */ withNewAddresses; },
 h_: function() { return /* binding */ refusalOfClonedData; },
 iT: function() { return /* binding */ withOldAddresses; }
 });
-var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
-var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62218);
-var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
-var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
-var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
+var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52718);
+var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62218);
+var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
+var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+var _state_member_list_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98872);
+var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(65644);
 /*
  * Checks "moved" members, whose address or port in `hosts` differs from their entry in etcd's member list. A
  * line of `hosts` may have the options `listen=` (bind addresses) and `peer=` (a separate address for peers).
@@ -10567,11 +10578,12 @@ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(6
 
 
 
+
 const hasOldAddress = (observed, { member, listEntry, isServing }) => {
-	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry);
+	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_6__/* .memberOfListEntry */ .oi)(listEntry);
 	return (isServing ||
-		address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) ||
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
+		address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .peerAddressOf */ .uN)(member) ||
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
 };
 const refusalOfAddressChange = (desired, observed, moved) => {
 	const findings = [
@@ -10579,7 +10591,7 @@ const refusalOfAddressChange = (desired, observed, moved) => {
 		...oldAddressFindings(desired, observed, moved),
 		...leavingAtOtherUrlFindings(desired, observed),
 	];
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('member addresses cannot be changed now', findings);
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('member addresses cannot be changed now', findings);
 };
 const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, moved) => {
 	if (cluster === undefined || cluster.members.length === 1)
@@ -10587,11 +10599,11 @@ const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, m
 	const uncovered = moved.flatMap(({ member, listEntry, isServing, oldAddressing }) => {
 		// networks.ts derives the source addresses to cover from the routes, unless NAT changes them.
 		const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0);
-		const isBehindNat = oldAddressing && oldAddressing.peer === undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .alternateBindAddress */ .AG)(oldAddressing) !== undefined;
+		const isBehindNat = oldAddressing && oldAddressing.peer === undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .alternateBindAddress */ .AG)(oldAddressing) !== undefined;
 		if (oldAddressing && hasRoutes && !isBehindNat)
 			return [];
-		const [oldIp] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry).address]).ips;
-		const isCovered = oldIp === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(oldIp);
+		const [oldIp] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_6__/* .memberOfListEntry */ .oi)(listEntry).address]).ips;
+		const isCovered = oldIp === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(oldIp);
 		return isServing && !isCovered ? { member, oldIp } : [];
 	});
 	return uncovered.map(({ member, oldIp }) => ({
@@ -10606,17 +10618,17 @@ const leavingAtOtherUrlFindings = (desired, observed) => {
 	const { cluster } = observed;
 	if (cluster === undefined || desired.prune)
 		return [];
-	const presentMembers = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((entry) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .matchesNameOrAddress */ .uW)(member, entry)) ||
-		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .listEntryOfHost */ .Qx)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member), cluster));
-	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, listEntry }) => ({
+	const presentMembers = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((entry) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_5__/* .matchesNameOrAddress */ .uW)(member, entry)) ||
+		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_6__/* .listEntryOfHost */ .Qx)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member), cluster));
+	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_6__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, listEntry }) => ({
 		kind: 'leaving-member-moves',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member.name),
 		problem: `is marked to leave, but is listed at ${listEntry.peerUrls.join(', ')}, not at ${member.peerUrl}`,
 		next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
 		advice: { onlyHosts: presentMembers.map(({ address }) => address), isFirst: true },
 	}));
 };
-const otherNameFindings = ({ member, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(listEntry.name !== member.name, {
+const otherNameFindings = ({ member, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(listEntry.name !== member.name, {
 	kind: 'moved-under-other-name',
 	about: { kind: 'requested-member', member },
 	problem: `holds the data of ${listEntry.name}, member ${listEntry.id}, which is listed at ${listEntry.peerUrls.join(', ')}`,
@@ -10630,7 +10642,7 @@ const withOldAddresses = (desired, moved) => ({
 	}),
 });
 const atListedAddress = ({ member, listEntry, oldAddressing }) => {
-	const fromList = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry), name: member.name, ssh: member.ssh };
+	const fromList = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_6__/* .memberOfListEntry */ .oi)(listEntry), name: member.name, ssh: member.ssh };
 	if (oldAddressing === undefined)
 		return fromList;
 	// `detours` are the local addresses through which a host behind NAT reaches its own advertised ones.
@@ -10643,18 +10655,18 @@ const atListedAddress = ({ member, listEntry, oldAddressing }) => {
 		...listen,
 		...peer,
 		...(detours && { detours }),
-		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
+		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .allAddressesOf */ .dG)(member),
 	};
 };
-const isInPeerCertificate = (observed, member, address) => (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
+const isInPeerCertificate = (observed, member, address) => (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ isServing }) => isServing)
 	? []
-	: moved.filter(({ member, oldAddressing }) => oldAddressing && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
-const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('member addresses cannot be changed now', {
+	: moved.filter(({ member, oldAddressing }) => oldAddressing && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .peerAddressOf */ .uN)(member)));
+const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)('member addresses cannot be changed now', {
 	findings: moved.map(({ member }) => ({
 		kind: 'new-address-not-in-certificate',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
-		problem: `needs a certificate for ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)} first, and none is renewed during a CA rotation`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member.name),
+		problem: `needs a certificate for ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .peerAddressOf */ .uN)(member)} first, and none is renewed during a CA rotation`,
 		next: 'first finish the CA rotation (ca-rotation: finish), with the earlier addresses',
 		advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
 	})),
@@ -10669,9 +10681,9 @@ const withNewAddresses = (observed, moved) => {
 	});
 	return { ...observed, cluster: { ...cluster, members } };
 };
-const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
-const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
+const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
+const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member);
 	const cloneClause = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
 	const { dataDir, walDir } = desired.layout;
 	if (cloneClause === undefined)
@@ -10679,9 +10691,9 @@ const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPAC
 	return [
 		{
 			kind: 'data-copied',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member.name),
 			problem: `${cloneClause}; if started, it would vote a second time for that member`,
-			next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
+			next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${desired.layout.serviceName}`} there, move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
 		},
 	];
 });
@@ -10694,7 +10706,7 @@ const describeClonedData = ({ cluster, hosts }, member, { dataIdentity }) => {
 	if (cluster === undefined)
 		return twin && `holds the data of the same member as ${twin.member}`;
 	const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId);
-	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_5__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (owner === undefined || owner === entryAtUrl || dataIdentity.clusterId !== cluster.clusterId)
 		return undefined;
 	// The data's owner may have moved here, unless this address is another member's or the owner is elsewhere.
@@ -11004,7 +11016,7 @@ const stayingMemberFindings = (desired, observed, member) => {
 			kind: 'member-down',
 			about,
 			problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-			next: `check its journal and start it (${(0,advised_command/* shell */.vf) `systemctl start ${(0,cluster_desired/* layoutOf */.aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+			next: `check its journal and start it (${(0,advised_command/* shell */.vf) `systemctl start ${(0,cluster_desired/* layoutOf */.aH)(desired, member).serviceName}`}); if its disk is permanently lost, stop the service and empty its data directory to have the member replaced`,
 			...(0,quorum/* differentCaCause */.Pn)(memberDesired, host, observed.hosts),
 			down: true,
 		},
@@ -12369,13 +12381,13 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 			kind: 'data-of-unstarted-member',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(name),
 			problem: 'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
-			next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
+			next: 'decide which data to keep, stop etcd on the hosts of the other data, move that data elsewhere, and run again',
 		})),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(rivalNames.length > 0, {
 			kind: 'split-cluster',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(...rivalNames),
 			problem: `could serve without ${survivors.votersWithData.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
-			next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
+			next: 'decide which version to keep, stop etcd on the hosts of the other data, move that data elsewhere, and run again',
 		}),
 	];
 };
@@ -16354,4 +16366,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '39f92258714fb1176a192c886188a861b1ca5b8795ad09d186e60cb2a42702a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e70d614777b0f1167fd0d8c807c34509a0e2726f3c51a8977ec86052551d365e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -13521,4 +13521,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '39f92258714fb1176a192c886188a861b1ca5b8795ad09d186e60cb2a42702a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e70d614777b0f1167fd0d8c807c34509a0e2726f3c51a8977ec86052551d365e') throw new Error('etcd-deploy was updated during this run; run it again');

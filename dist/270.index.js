@@ -7129,7 +7129,8 @@ __webpack_require__.d(__webpack_exports__, {
 IQ: function() { return /* binding */ membersInDatabase; },
 SY: function() { return /* binding */ readDatabase; },
 er: function() { return /* binding */ isDowngradeEnabledIn; },
-hj: function() { return /* binding */ authenticationInDatabase; }
+hj: function() { return /* binding */ authenticationInDatabase; },
+qZ: function() { return /* binding */ removedMemberIdsIn; }
 });
 var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
@@ -7167,6 +7168,10 @@ const readDatabase = (lines) => {
 const isDowngradeEnabledIn = (lines) => {
 	const cluster = readDatabase(lines)('cluster');
 	return cluster && cluster.get('downgrade')?.includes('"enabled":true') === true;
+};
+const removedMemberIdsIn = (lines) => {
+	const removed = readDatabase(lines)('members_removed');
+	return removed && [...removed.keys()];
 };
 const decodePageLine = (line) => {
 	const [number = '', text = ''] = line.split('\t');
@@ -24503,11 +24508,13 @@ const probeRootAccess = async (run, endpoint) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 __webpack_require__.d(__webpack_exports__, {
+Dn: function() { return /* binding */ observeRemovedIds; },
 Hi: function() { return /* binding */ observeRejectedAddresses; },
 WG: function() { return /* binding */ observeMemberRows; },
 z8: function() { return /* binding */ observeRaftMembers; },
 zg: function() { return /* binding */ fetchAndObserveRaft; }
 });
+var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
 var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
 var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
 var _etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
@@ -24515,6 +24522,7 @@ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4734
 var _host_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68160);
 var _host_raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
 var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
+
 
 
 
@@ -24552,6 +24560,17 @@ const observeMemberRows = async (site) => {
 	const read = async (...mode) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .membersInDatabase */ .IQ)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberPages */ .VM)(site, ...mode).catch(() => []), '').rows;
 	const rows = await read('quick');
 	return { member: site.member, rows: rows.length > 0 ? rows : await read() };
+};
+const observeRemovedIds = async (hosts, cluster, serving) => {
+	const isNeeded = hosts.some(({ member, host: { dataIdentity } }) => {
+		const row = cluster?.members.find((one) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .hasPeerUrl */ .Wc)(one, member.peerUrl));
+		return row?.clientUrls.length === 0 && dataIdentity !== undefined && dataIdentity.memberId !== row.id;
+	});
+	if (!isNeeded)
+		return [];
+	const read = async (site, ...mode) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .removedMemberIdsIn */ .qZ)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberPages */ .VM)(site, ...mode).catch(() => []));
+	const lists = await Promise.all(serving.map(async (site) => (await read(site, 'quick')) ?? read(site)));
+	return [...new Set(lists.flatMap((ids) => ids ?? []))].sort();
 };
 const observeRejectedAddresses = async (hosts) => {
 	const rejectionsByHost = await Promise.all(hosts.map(async ({ site, host }) => host.process === undefined ? [] : (0,_etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__/* .rejectedPeers */ .Se)(await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectedConnections */ .kl)(site))));
@@ -32122,13 +32141,22 @@ const membershipDifferences = (desired, cluster) => {
 	];
 };
 const findListedMember = ({ members }, peerUrl) => members.find((listed) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerUrl */ .Wc)(listed, peerUrl));
+const FINISH_ADDING = 'keep it in hosts, fix the other problems, and deploy again, which finishes adding it';
 const entryDifferences = (desired, { id, name, isLearner, peerUrls }, member) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(name === '', {
+		kind: 'never-started',
+		detail: `was added as member ${id} but has never started`,
+		next: FINISH_ADDING,
+	}),
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(name !== '' && name !== member.name, {
 		kind: 'name-differs',
 		detail: `is named ${name} in the member list`,
 	}),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(isLearner, {
+		kind: 'learner',
+		detail: `is a learner (member ${id}), not a voter`,
+		next: FINISH_ADDING,
+	}),
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(peerUrls.length > 1 && (0,_cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_1__/* .policyOf */ .US)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .layoutOf */ .aH)(desired, member)).setsAddresses, {
 		kind: 'several-peer-urls',
 		detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
@@ -45390,4 +45418,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '39f92258714fb1176a192c886188a861b1ca5b8795ad09d186e60cb2a42702a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e70d614777b0f1167fd0d8c807c34509a0e2726f3c51a8977ec86052551d365e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { isDowngradeEnabledIn, membersInDatabase } from '../../src/etcd/storage/database.js'
+import {
+  isDowngradeEnabledIn,
+  membersInDatabase,
+  removedMemberIdsIn,
+} from '../../src/etcd/storage/database.js'
 import { pagesIn } from './database-pages.js'
 import { GROWN, RESTORED } from './database.fixture.js'
 
@@ -61,4 +65,9 @@ describe('the members read from a database', () => {
 describe('reading the downgrade state from a database', () => {
   it('returns false if no downgrade was ever enabled, and undefined without pages', () =>
     expect([pagesIn(GROWN), []].map(isDowngradeEnabledIn)).toEqual([false, undefined]))
+})
+
+it('tells a database without removed members from one that cannot be read', () => {
+  expect(removedMemberIdsIn(pagesIn(GROWN))).toEqual([])
+  expect(removedMemberIdsIn([])).toBeUndefined()
 })

@@ -37,6 +37,8 @@ export interface ClusterObserved {
    * IDs of members that are on none of the observed hosts, but answer at their client URL; absent if none.
    */
   readonly answering?: readonly string[]
+  /** IDs that the cluster has removed; read only if an unstarted member's host has another ID's data. */
+  readonly removedIds?: readonly string[]
   /** Evidence that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
   /** The reason why the data was not compared, as a clause. */

@@ -56,7 +56,12 @@ import {
 import { observeUnresolvedNames } from './names.js'
 import { movesToNewAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
-import { observeMemberRows, observeRejectedAddresses, observeRaftMembers } from './raft-members.js'
+import {
+  observeMemberRows,
+  observeRejectedAddresses,
+  observeRaftMembers,
+  observeRemovedIds,
+} from './raft-members.js'
 import { observeUnmanagedUsers } from './users.js'
 import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
 
@@ -282,11 +287,16 @@ const completeObservation = async (
       }),
     ),
   ])
+  const servingSites = serving
+    .flatMap(({ observed, status }) => (status.clusterId === cluster?.clusterId ? observed.site : []))
+    .filter(isLayoutKnown)
+  const removedIds = await observeRemovedIds(members, cluster, servingSites)
   const fullCluster = cluster && {
     ...cluster,
     ...data,
     // Members that are on none of the given hosts, but answer at their client URL.
     ...(idsOutsideHosts.length > 0 ? { answering: idsOutsideHosts } : {}),
+    ...(removedIds.length > 0 && { removedIds }),
   }
   // This must follow the link tests, because their temporary listeners would be mistaken for peers.
   const peers = await withoutDeadPeers(members, fullCluster, reportedPeers)

@@ -1,4 +1,5 @@
-import type { MemberRows } from '../cluster/observed.js'
+import { hasPeerUrl } from '../cluster/member.js'
+import type { ClusterObserved, MemberRows } from '../cluster/observed.js'
 import {
   sameRaftMembers,
   hasStaleRaftBug,
@@ -6,7 +7,7 @@ import {
   type RaftMembersObserved,
 } from '../cluster/status/raft-members.js'
 import { rejectedPeers } from '../etcd/exit-reason.js'
-import { membersInDatabase } from '../etcd/storage/database.js'
+import { membersInDatabase, removedMemberIdsIn } from '../etcd/storage/database.js'
 import { membersInSnapshot, parseConfigSwitch, type SnapshotMembers } from '../etcd/storage/wal.js'
 import { readMemberPages } from '../host/data.js'
 import { type RaftConfigEvidence, readRaftConfig, readRaftSnapshot } from '../host/raft-members.js'
@@ -75,6 +76,27 @@ export const observeMemberRows = async (site: Site): Promise<MemberRows> => {
     membersInDatabase(await readMemberPages(site, ...mode).catch(() => []), '').rows
   const rows = await read('quick')
   return { member: site.member, rows: rows.length > 0 ? rows : await read() }
+}
+
+/**
+ * Reads the IDs of removed members from the serving members' databases, because no API has them. They are
+ * needed only if a member has never started, while its host has the data of another ID. Empty otherwise, or
+ * after an error.
+ */
+export const observeRemovedIds = async (
+  hosts: readonly ObservedMember[],
+  cluster: ClusterObserved | undefined,
+  serving: readonly Site[],
+): Promise<readonly string[]> => {
+  const isNeeded = hosts.some(({ member, host: { dataIdentity } }) => {
+    const row = cluster?.members.find((one) => hasPeerUrl(one, member.peerUrl))
+    return row?.clientUrls.length === 0 && dataIdentity !== undefined && dataIdentity.memberId !== row.id
+  })
+  if (!isNeeded) return []
+  const read = async (site: Site, ...mode: readonly 'quick'[]) =>
+    removedMemberIdsIn(await readMemberPages(site, ...mode).catch(() => []))
+  const lists = await Promise.all(serving.map(async (site) => (await read(site, 'quick')) ?? read(site)))
+  return [...new Set(lists.flatMap((ids) => ids ?? []))].sort()
 }
 
 /**

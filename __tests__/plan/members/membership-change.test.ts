@@ -63,6 +63,40 @@ describe('a host whose data does not belong to its member', () => {
   })
 })
 
+describe('a member that was removed and added again by hand, and has kept its old data', () => {
+  const added = [...rows.slice(0, 2), rowOf(2, { name: '', clientUrls: [] })]
+  const restarting = { activeState: 'activating', subState: 'auto-restart' }
+  const planWith = (removedIds: readonly string[], host = stopped(removed)) => {
+    const { cluster, ...observed } = observedCluster(added, host)
+    const statuses = cluster!.statuses!.map((status) => ({ ...status, raft: { term: '2', index: '9' } }))
+    return planOf({ ...observed, cluster: { ...cluster!, statuses, removedIds } })
+  }
+
+  it.each([
+    ['is stopped', stopped(removed)],
+    ['is in a crash loop', w.butService(stopped(removed), restarting)],
+  ])('has its data set aside and joins if it %s', (_, host) => {
+    expect(toldBy(planWith(['abc'], host)).slice(0, 4)).toEqual([
+      'snapshot: 1',
+      'take-out: 3',
+      'make-ready: 3, cleared',
+      'join: 3',
+    ])
+  })
+
+  it.each([
+    ['the cluster has not removed that ID', ['def'], stopped(removed)],
+    ['the data is from another cluster', ['abc'], stopped({ ...removed, clusterId: 'f00' })],
+    ['the data is ahead', ['abc'], stopped(removed, { raftSnapshot: { term: '2', index: '50000' } })],
+  ])('keeps its data, and gets advice that can be followed, if %s', (_, removedIds, host) => {
+    const findings = findingsOf(planWith(removedIds, host))
+    const { problem, next } = findings.find(({ kind }) => kind === 'data-of-unstarted-member')!
+    expect(problem).toContain('either the member was removed and added again, or')
+    expect(next).toMatch(/systemctl stop etcd there, move the contents/)
+    expect(JSON.stringify(findings)).not.toContain('make hosts match')
+  })
+})
+
 describe('a new member', () => {
   const etcd = { ...w.desired.etcd, args: [{ name: 'feature-gates', value: 'InitialCorruptCheck=true' }] }
   it('is not added if the release that the others run does not know its flags', () => {

@@ -40,6 +40,15 @@ export const isDowngradeEnabledIn = (lines: readonly string[]): boolean | undefi
   return cluster && cluster.get('downgrade')?.includes('"enabled":true') === true
 }
 
+/**
+ * Returns the IDs of all members that a cluster has removed (server/storage/schema/membership.go). Undefined
+ * if the lines do not show them.
+ */
+export const removedMemberIdsIn = (lines: readonly string[]): readonly string[] | undefined => {
+  const removed = readDatabase(lines)('members_removed')
+  return removed && [...removed.keys()]
+}
+
 /** Decodes a line from host/sh/lib/database-pages.sh: a page number, a tab and the page in base64. */
 const decodePageLine = (line: string): { readonly number: number; readonly octets: Buffer } => {
   const [number = '', text = ''] = line.split('\t')

@@ -230,7 +230,7 @@ const deadLinkFindings = (
 }
 
 const refusalOfImpossibleChange = ({ desired, observed, changes, trust }: Assessment): Plan | undefined =>
-  blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
+  blockedIfAny('the inputs cannot be applied to the cluster as it is now', [
     ...membershipFindings(desired, observed),
     ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
     ...trust.findings,

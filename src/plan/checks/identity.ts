@@ -208,7 +208,7 @@ export const foreignDataFindings = (
   const { id, clientUrls } = listed
   const entry = `its entry in the member list, member ${id} of ${clusterNamed(cluster.clusterId)},`
   const directories = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`
-  const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${directories} elsewhere, and run again`
+  const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, run ${shell`systemctl stop ${layout.serviceName}`} there, move the contents of ${directories} elsewhere, and run again`
   // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
   if (clientUrls.length === 0) {
     if (isServingAs(host, cluster, id)) return []
@@ -220,11 +220,13 @@ export const foreignDataFindings = (
         `if the cluster was only being upgraded, start the member on the release that it has (${shell`systemctl start ${layout.serviceName}`}) and run again; otherwise ${replaceAdvice}`,
       )
     }
-    return report(
-      'data-of-unstarted-member',
-      `${entry} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`,
-      replaceAdvice,
-    )
+    const bootstrap = `the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`
+    // A member that is added gets a new ID.
+    const cause =
+      host.dataIdentity?.memberId === id
+        ? bootstrap
+        : `either the member was removed and added again, or ${bootstrap}`
+    return report('data-of-unstarted-member', `${entry} has never started: ${cause}`, replaceAdvice)
   }
   if (!isStopped) return []
   const { dataIdentity } = host

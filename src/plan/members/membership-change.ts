@@ -129,9 +129,9 @@ const roleOfHostWithData = (
   }
   const oldDataReason = `it holds the data of member ${removedId}, which was removed`
   // A listed member gets client URLs at its first start. Until then, the cluster may be one that was
-  // bootstrapped again without this data, which must stay.
-  const hasNeverStarted = entry?.clientUrls.length === 0
-  const isReplaceable = host.service.activeState !== 'active' && !hasNeverStarted
+  // bootstrapped again without this data, which must stay. Such a cluster has not removed the data's member.
+  const mayBeOnlyCopy = entry?.clientUrls.length === 0 && !cluster.removedIds?.some((id) => id === removedId)
+  const isReplaceable = host.service.activeState !== 'active' && !mayBeOnlyCopy
   if (removedId === undefined || !isReplaceable || isAheadOfCluster(host, cluster))
     return entry === undefined ? 'undetermined' : 'already-member'
   return entry === undefined

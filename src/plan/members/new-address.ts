@@ -4,6 +4,7 @@
  * A `MovedMember` has `oldAddressing` only if these options are used before or after the move.
  */
 
+import { shell } from '../../advised-command.js'
 import { allAddressesOf, peerAddressOf, alternateBindAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -193,7 +194,7 @@ const clonedDataFindings = (desired: Desired, observed: Observed): readonly Find
         kind: 'data-copied',
         about: aboutMembers(member.name),
         problem: `${cloneClause}; if started, it would vote a second time for that member`,
-        next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
+        next: `run ${shell`systemctl stop ${desired.layout.serviceName}`} there, move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
       },
     ]
   })

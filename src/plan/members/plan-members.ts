@@ -156,7 +156,7 @@ const stayingMemberFindings = (desired: Desired, observed: Observed, member: Mem
       kind: 'member-down',
       about,
       problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-      next: `check its journal and start it (${shell`systemctl start ${layoutOf(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+      next: `check its journal and start it (${shell`systemctl start ${layoutOf(desired, member).serviceName}`}); if its disk is permanently lost, stop the service and empty its data directory to have the member replaced`,
       ...differentCaCause(memberDesired, host, observed.hosts),
       down: true,
     },

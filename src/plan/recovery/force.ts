@@ -73,7 +73,7 @@ export const survivorFindings = (
         kind: 'force-not-needed',
         about: aboutMembers(...majority.members),
         problem: `still hold their data, and ${majority.quorum} of them are a quorum: the cluster can recover without losing data`,
-        next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
+        next: 'remove force-new-cluster and run again; if a member has damaged data, first stop etcd on that host and move the data aside',
         advice: { set: { 'force-new-cluster': '', confirm: '', 'gone-members': '' } },
       },
     ]
@@ -119,7 +119,7 @@ export const survivorFindings = (
     kind: 'survivor-not-newest',
     about: aboutMembers(member),
     problem: `holds older data (${describeExtent(survivor)}) than ${newest.member} (${describeExtent(newest)})`,
-    next: `set force-new-cluster to ${newest.member}; if that member's data is damaged, move it aside there first`,
+    next: `set force-new-cluster to ${newest.member}; if that member's data is damaged, first stop etcd there and move the data aside`,
   })
 }
 
@@ -149,7 +149,7 @@ export const otherMemberFindings = (
     kind: 'data-unreadable' as const,
     about: aboutMembers(name),
     problem: 'holds data of a member that could not be read, and may be the most recent',
-    next: 'run again; if the data is damaged, move it aside on that host first',
+    next: 'run again; if the data is damaged, first stop etcd on that host and move the data aside',
   })),
   // A member that seems never to have started may have, so the user must confirm that it is gone.
   ...[...missing, ...unstarted, ...possibleMembers]

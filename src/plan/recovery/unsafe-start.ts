@@ -38,13 +38,13 @@ export const unsafeStartFindings = (
       about: aboutMembers(name),
       problem:
         'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
-      next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
+      next: 'decide which data to keep, stop etcd on the hosts of the other data, move that data elsewhere, and run again',
     })),
     ...when(rivalNames.length > 0, {
       kind: 'split-cluster',
       about: aboutMembers(...rivalNames),
       problem: `could serve without ${survivors.votersWithData.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
-      next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
+      next: 'decide which version to keep, stop etcd on the hosts of the other data, move that data elsewhere, and run again',
     }),
   ]
 }

@@ -59,6 +59,8 @@ export const membershipDifferences = (
 export const findListedMember = ({ members }: ClusterObserved, peerUrl: string): MemberListed | undefined =>
   members.find((listed) => hasPeerUrl(listed, peerUrl))
 
+const FINISH_ADDING = 'keep it in hosts, fix the other problems, and deploy again, which finishes adding it'
+
 /**
  * Returns how an entry differs from a started voter with the member's name. This action's unit listens at one
  * peer URL. Another tool's member may have more, as with IPv4 and IPv6, and keeps them.
@@ -68,12 +70,20 @@ const entryDifferences = (
   { id, name, isLearner, peerUrls }: MemberListed,
   member: Member,
 ): readonly Omit<MembershipDifference, 'about'>[] => [
-  ...when(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
+  ...when(name === '', {
+    kind: 'never-started',
+    detail: `was added as member ${id} but has never started`,
+    next: FINISH_ADDING,
+  }),
   ...when(name !== '' && name !== member.name, {
     kind: 'name-differs',
     detail: `is named ${name} in the member list`,
   }),
-  ...when(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
+  ...when(isLearner, {
+    kind: 'learner',
+    detail: `is a learner (member ${id}), not a voter`,
+    next: FINISH_ADDING,
+  }),
   ...when(peerUrls.length > 1 && policyOf(layoutOf(desired, member)).setsAddresses, {
     kind: 'several-peer-urls',
     detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
