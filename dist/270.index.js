@@ -4280,13 +4280,17 @@ w3: function() { return /* binding */ flagAsArgument; },
 zO: function() { return /* binding */ readDropIn; }
 });
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
+var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(89194);
 var _settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 var _settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
 var _unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
-var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
-var _unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93708);
+var _unit_log_files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(20189);
+var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(75341);
+var _unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67208);
+var _unit_settings_block_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93708);
+
+
 
 
 
@@ -4314,7 +4318,7 @@ const readDropIn = (text) => {
 		metricsUrls: values('metrics-urls')[0],
 		localHttpListener: listener === undefined ? undefined : listener === 'true',
 		translatedFlags: values('translated'),
-		systemdSettings: (0,_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__/* .systemdSettingsIn */ .UI)(text),
+		systemdSettings: (0,_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_8__/* .systemdSettingsIn */ .UI)(text),
 	};
 };
 const flagAsArgument = ({ name, value }) => `--${name}=${value}`;
@@ -4326,7 +4330,7 @@ const overrideComments = ({ program, args = [], peerFlags = [], tls, metricsUrls
 	'metrics-urls': [metricsUrls],
 	'local-http-listener': [localHttpListener?.toString()],
 	translated: translatedFlags,
-}).flatMap(([key, values]) => values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${(0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteWord */ .XW)(value)}`])));
+}).flatMap(([key, values]) => values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${(0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteWord */ .XW)(value)}`])));
 const renderDropIn = (start, original, overrides, edits) => {
 	const { program, systemdSettings = [] } = overrides;
 	const hadNoCommand = start.units.find(_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurOverrideFile */ .bA)?.text.includes('\nExecStart=') === false;
@@ -4337,21 +4341,36 @@ const renderDropIn = (start, original, overrides, edits) => {
 		...overrideComments(overrides),
 		'[Service]',
 		...(isOnlyForSettings ? [] : commandLines(start, original, overrides, edits)),
-		...(0,_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_6__/* .systemdSettingsBlock */ .yf)(systemdSettings),
+		...logDirectoryLines(start, overrides),
+		...(0,_unit_settings_block_js__WEBPACK_IMPORTED_MODULE_8__/* .systemdSettingsBlock */ .yf)(systemdSettings),
 		'',
 	].join('\n');
+};
+const logDirectoryLines = (start, { args = [] }) => {
+	const outputs = args.findLast(({ name }) => name === 'log-outputs')?.value;
+	if (outputs === undefined)
+		return [];
+	const current = (0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)(start);
+	const layout = { dataDir: current.value('data-dir') || '.' };
+	const linesInUse = (0,_unit_log_files_js__WEBPACK_IMPORTED_MODULE_5__/* .logDirectories */ .Q)(layout, current.value('log-outputs')).map(_unit_log_files_js__WEBPACK_IMPORTED_MODULE_5__/* .logDirectoryLine */ .e);
+	const oldLines = start.units.find(_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurOverrideFile */ .bA)?.text.split('\n') ?? [];
+	const isSandboxed = start.units.some(({ text }) => (0,_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__/* .valuesInEffect */ .Tn)(text, 'ProtectSystem').includes('strict'));
+	return (0,_unit_log_files_js__WEBPACK_IMPORTED_MODULE_5__/* .logDirectories */ .Q)(layout, outputs)
+		.map(_unit_log_files_js__WEBPACK_IMPORTED_MODULE_5__/* .logDirectoryLine */ .e)
+		.filter((line) => isSandboxed || line.startsWith('LogsDirectory='))
+		.filter((line) => !linesInUse.includes(line) || oldLines.includes(line));
 };
 const commandLines = (start, { line }, overrides, { set, removed }) => {
 	const names = set.map(({ name }) => name);
 	// `value` is undefined if it has a variable or specifier. Such an argument stays, and a later one wins.
 	const retained = line.args.filter(({ name, value }) => !removed.includes(name) && (value === undefined || !names.includes(name)));
 	const before = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .mergeRepeated */ .TX)((0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .execStartFlags */ .ZX)(start, { ...line, args: retained }));
-	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
-	const program = overrides.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteBinaryPath */ .FA)(overrides.program);
+	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_9__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
+	const program = overrides.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteBinaryPath */ .FA)(overrides.program);
 	const args = [
 		line.beforeProgram + program,
 		...retained.map(({ rawText }) => rawText),
-		...appended.map((flag) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .quoteArgument */ .on)(flagAsArgument(flag))),
+		...appended.map((flag) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .quoteArgument */ .on)(flagAsArgument(flag))),
 	];
 	return [
 		...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .variableForFlag */ .oC)(name)}`),
@@ -45418,4 +45437,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e70d614777b0f1167fd0d8c807c34509a0e2726f3c51a8977ec86052551d365e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9a250f82b4756b37a6d7178668057dd96db3d25f8f1c3e4c20bfdcd16440e1c9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { type Fate, openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import type { FormName } from '../../../lab/layouts/lay-out.js'
@@ -133,6 +133,33 @@ for (const name of CHANGEABLE)
   describe(`membership changes in an adopted ${name} cluster`, longUnless(name === 'config-file'), () =>
     testMembers(name),
   )
+
+test('a member that was removed and added again by hand joins, and members get a log file', async () => {
+  await layOut('kubespray')
+  const [leader, , old] = await voters()
+  await cluster.etcdctl('move-leader', leader!)
+  const [, name, url] = new RegExp(`${old}, started, (\\S+), (\\S+),`).exec(
+    await cluster.etcdctl('member', 'list'),
+  )!
+  // etcd changes its members only after they have been connected for five seconds.
+  const patiently = (...args: string[]) =>
+    vi.waitFor(() => cluster.etcdctl(`--endpoints=${cluster.clientUrls[0]}`, 'member', ...args), {
+      timeout: 30_000,
+      interval: 1000,
+    })
+  await patiently('remove', old!)
+  await patiently('add', name!, `--peer-urls=${url}`)
+  await systemctl(3, 'restart --no-block')
+
+  await cluster.succeed('deploy')
+  expect(['', old]).not.toContain((await voters())[2])
+  expect(await lab.on(3, `ls ${pathsAndPortsOn(3).dataDir}`)).toMatch(/^member\nmember\.removed-\S+\n$/)
+
+  for (const host of [1, 2, 3]) await lab.on(host, 'rm -rf /var/log/etcd')
+  await change({ 'etcd-args': '--log-outputs=stderr,/var/log/etcd/etcd.log' })
+  for (const host of [1, 2, 3]) await lab.on(host, 'test -s /var/log/etcd/etcd.log && rm -r /var/log/etcd')
+  await cluster.expectFilesUnchanged()
+}, 600_000)
 
 describe('a deploy to members that run in containers', { tags: ['long'] }, () => {
   for (const name of UNIFORM.filter((form) => !CHANGEABLE.includes(form))) {

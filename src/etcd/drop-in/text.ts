@@ -7,12 +7,15 @@ import { mergeRepeated } from '../settings/settings.js'
 import { TLS_STEPS, type TlsRequest } from '../settings/tls.js'
 import {
   execStartFlags,
+  foreignSettings,
   type ForeignSettings,
   isOurOverrideFile,
   type StartConfig,
   unquoteUnitWord,
 } from '../unit/foreign-start.js'
+import { logDirectories, logDirectoryLine } from '../unit/log-files.js'
 import { quoteArgument, quoteBinaryPath, quoteWord } from '../unit/parse-unit.js'
+import { valuesInEffect } from '../unit/rewrite-start.js'
 import { systemdSettingsBlock, systemdSettingsIn } from '../unit/settings-block.js'
 
 /** What the user has asked to override. A field that is undefined keeps its recorded value. */
@@ -115,9 +118,28 @@ export const renderDropIn = (
     ...overrideComments(overrides),
     '[Service]',
     ...(isOnlyForSettings ? [] : commandLines(start, original, overrides, edits)),
+    ...logDirectoryLines(start, overrides),
     ...systemdSettingsBlock(systemdSettings),
     '',
   ].join('\n')
+}
+
+/**
+ * Returns the lines that let etcd write the log files in `etcd-args`. A directory in which etcd already logs
+ * without such a line gets none, because systemd would change its owner and mode.
+ */
+const logDirectoryLines = (start: StartConfig, { args = [] }: RecordedOverrides): readonly string[] => {
+  const outputs = args.findLast(({ name }) => name === 'log-outputs')?.value
+  if (outputs === undefined) return []
+  const current = foreignSettings(start)
+  const layout = { dataDir: current.value('data-dir') || '.' }
+  const linesInUse = logDirectories(layout, current.value('log-outputs')).map(logDirectoryLine)
+  const oldLines = start.units.find(isOurOverrideFile)?.text.split('\n') ?? []
+  const isSandboxed = start.units.some(({ text }) => valuesInEffect(text, 'ProtectSystem').includes('strict'))
+  return logDirectories(layout, outputs)
+    .map(logDirectoryLine)
+    .filter((line) => isSandboxed || line.startsWith('LogsDirectory='))
+    .filter((line) => !linesInUse.includes(line) || oldLines.includes(line))
 }
 
 /**
