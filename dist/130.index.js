@@ -1286,7 +1286,10 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 		pairs,
 		renewalReasons: [...new Set(decisions.flatMap((one) => one.renewalReasons))],
 		findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
-		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+		notes: [
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(pairs.some(({ leaf }) => leaf.notAfter <= now), "the certificates of etcd's clients are not renewed, and may have expired too; renew them with the tool that issued them"),
+		],
 		warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
 	};
 };
@@ -7461,6 +7464,7 @@ var restart_neighbours = __webpack_require__(50295);
 
 
 
+
 const planRestart = (desired, observed, now) => {
 	const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed) ??
 		(0,blocked/* blockedIfAny */.mV)('this action cannot start members in containers, nor tell that they would come back', (0,unmanaged/* containerFindings */.Cx)(observed)) ??
@@ -7594,6 +7598,7 @@ const restartRemarks = (desired, observed, turns) => {
 		warnings: [
 			// A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
 			...(reboot ? editRemarks : []),
+			...(0,hidden_edits/* hiddenEditWarnings */.Ej)(hostsToRestart, observed),
 			...undecidedHosts(desired, observed, turns).map(restart_turns/* unknownRebootNeedWarning */.QF),
 			...observed.hosts
 				.map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
@@ -8935,7 +8940,7 @@ const PASSES = [
 	empty_hosts/* blockEmptyHosts */.k,
 	withWorkingFirstRun,
 	// These come last, because they complete the findings and warnings of every step.
-	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.X)(plan, observed),
+	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.Xy)(plan, observed),
 	withRecordedArgs,
 ];
 const planRemainingSteps = (runDesired, first, options) => {
@@ -15800,7 +15805,7 @@ const withDroppedFlagWarnings = (plan, runDesired, observed) => {
 	if (runDesired.operation !== 'deploy' || plan.stages.length === 0 || runDesired.etcd.clearsArgs)
 		return plan;
 	const warnings = runDesired.members.flatMap((member) => flagsDroppedFrom(runDesired, observed, member).map(({ name, value, after }) => {
-		const effect = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
+		const effect = after === undefined ? 'drops it' : `changes it to ${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
 		const flag = `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
 		return {
 			subject: member.name,
@@ -16366,4 +16371,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9a250f82b4756b37a6d7178668057dd96db3d25f8f1c3e4c20bfdcd16440e1c9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4a25f48b536af2cb9d50da1f6b16a705541cd430b4e58ac170456418c0b11af5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4249,6 +4249,7 @@ const planDropIn = (start, spec) => {
 		...unchanged,
 		findings,
 		changes,
+		changedFlags: changedNames,
 		unappliedInputs,
 		overridden: [...unchanged.overridden, ...execStartEdits.set.map(({ name }) => name)],
 		...(removesSnapshotCount && { removesSnapshotCount }),
@@ -8271,6 +8272,10 @@ const limit = (amount, expected) => {
 	};
 };
 const COUNT_LIMIT = limit(COUNT, 'a number');
+const FILE_LIMIT = {
+	accepts: (value) => COUNT_LIMIT.accepts(value) && bytesIn(value.split(':')[0]) > 150,
+	expected: `${COUNT_LIMIT.expected}; etcd needs more than 150 open files to start`,
+};
 const SIZE_LIMIT = limit(SIZE, 'a size such as 64M');
 const MEMORY_EXPECTED = 'a size such as 512M or 4G, a percentage, or infinity';
 const MEMORY_LIMIT = matching(`${SIZE}|${PERCENT}|infinity`, MEMORY_EXPECTED);
@@ -8321,7 +8326,7 @@ const SETTINGS = new Map(Object.entries({
 	IOWriteBandwidthMax: IO_LIMIT,
 	IOReadIOPSMax: IO_LIMIT,
 	IOWriteIOPSMax: IO_LIMIT,
-	LimitNOFILE: COUNT_LIMIT,
+	LimitNOFILE: FILE_LIMIT,
 	LimitNPROC: COUNT_LIMIT,
 	LimitMEMLOCK: SIZE_LIMIT,
 	LimitCORE: SIZE_LIMIT,
@@ -8337,7 +8342,13 @@ const SERVICE_SETTING_NAMES = [...SETTINGS.keys()];
 const isListSetting = (name) => SETTINGS.get(name)?.isList === true;
 const firstSystemdWith = (name) => SETTINGS.get(name)?.since ?? 0;
 const controlledBy = (inputs) => `is controlled by another input; use ${inputs}`;
+const replacedBy = (name) => `is obsolete in systemd; use ${name}`;
 const REFUSED = [
+	[/^MemoryLimit$/, replacedBy('MemoryMax')],
+	[/^CPUShares$/, replacedBy('CPUWeight, whose default is 100 instead of 1024')],
+	[/^BlockIOWeight$/, replacedBy('IOWeight, whose default is 100 instead of 500')],
+	[/^BlockIO(?:Read|Write)Bandwidth$/, replacedBy('IOReadBandwidthMax or IOWriteBandwidthMax')],
+	[/^(?:ReadWrite|ReadOnly|Inaccessible)Directories$/, replacedBy('the same name with Paths at its end')],
 	[/^ExecStart$/, controlledBy('etcd-args for flags, and version or bin-dir for the binary')],
 	[/^(?:User|Group|DynamicUser)$/, controlledBy('service-user')],
 	[/^(?:WorkingDirectory|StateDirectory)$/, controlledBy('data-dir')],
@@ -26482,12 +26493,15 @@ const unknownCriticalExtensions = (ca) => ca.extensions
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 __webpack_require__.d(__webpack_exports__, {
-X: function() { return /* binding */ withHiddenEditFindings; },
-p: function() { return /* binding */ hiddenEditAdvice; }
+Ej: function() { return /* binding */ hiddenEditWarnings; },
+Xy: function() { return /* binding */ withHiddenEditFindings; },
+tZ: function() { return /* binding */ hiddenEditWarning; }
 });
 var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2674);
+var _message_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(9568);
+var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
 var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
@@ -26501,35 +26515,42 @@ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572)
 
 
 
-const hiddenEditAdvice = ({ adopted }) => {
-	const { dropIn, config } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout);
-	const where = adopted.override.config
-		? `${config} too`
-		: `${dropIn} too, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`} there`;
-	return `make them in ${where}, and run the restart operation`;
-};
-const hiddenEditFindings = (host, { cluster }) => {
+
+
+const describeHiddenEdits = ({ adopted }, { changes }) => `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout).dropIn} hides later edits of its settings (${changes.join(', ')})`;
+const hiddenEditWarning = (host, baseline) => ({
+	text: `${describeHiddenEdits(host, baseline)}; a restart does not apply them, but the next deploy that changes this file does; to apply an edited flag now, add it to etcd-args and deploy`,
+	advisedFlags: baseline.changedFlags,
+});
+const dropInForHiddenEdits = (host, { cluster }) => {
 	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .currentVersionOf */ .dd)(host, cluster);
 	if (host.adopted.override.unitText === undefined || host.unconfirmed || version === '')
 		return [];
-	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(host.adopted.layout);
-	const { changes, findings, unappliedInputs } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startConfigOf */ .uk)(host), {
-		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(dropIn),
+	const baseline = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startConfigOf */ .uk)(host), {
+		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(host.adopted.layout).dir,
 		runningVersion: version,
 		version,
 	});
+	const { changes, findings, unappliedInputs } = baseline;
 	// With findings, the edits must not be applied. Unapplied inputs mean that our own files were edited.
-	if (changes.length === 0 || findings.length + unappliedInputs.length > 0)
-		return [];
-	return [
-		{
-			kind: 'edit-hidden',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(host.member),
-			problem: `${dropIn} hides later edits of its settings (${changes.join(', ')}), so they have no effect`,
-			next: `if they are meant to solve another of these problems, ${hiddenEditAdvice(host)}`,
-		},
-	];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(changes.length > 0 && findings.length + unappliedInputs.length === 0, baseline);
 };
+const hiddenEditWarnings = (hosts, observed) => hosts
+	.filter(_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .isAdopted */ .YP)
+	.flatMap((host) => dropInForHiddenEdits(host, observed).map((one) => (0,_message_js__WEBPACK_IMPORTED_MODULE_7__/* .ofMember */ .mB)(host.member, hiddenEditWarning(host, one))));
+const adviceToRepeatEdits = ({ adopted }) => {
+	const { dropIn, config } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout);
+	const [file, reload] = adopted.override.config
+		? [config, '']
+		: [dropIn, `, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`} there`];
+	return `make them in ${file} too (despite its header: a deploy keeps edits that are in both files)${reload}, and run the restart operation`;
+};
+const hiddenEditFindings = (host, observed) => dropInForHiddenEdits(host, observed).map((baseline) => ({
+	kind: 'edit-hidden',
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(host.member),
+	problem: `${describeHiddenEdits(host, baseline)}, so they have no effect`,
+	next: `if they are meant to solve another of these problems, ${adviceToRepeatEdits(host)}`,
+}));
 const withHiddenEditFindings = (plan, observed) => {
 	if (plan.kind !== 'blocked')
 		return plan;
@@ -26670,9 +26691,13 @@ const dropInRemarks = (host, version, baseline) => {
 		warnings: [
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isNewer, `${unusedNote}; set version to ${theirBinary.version} to follow it`),
 			...findings.map(({ problem, next, advisedFlags }) => ({ text: `${problem}; ${next}`, advisedFlags })),
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(changes.length > 0 && findings.length === 0, unappliedInputs.length > 0
-				? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
-				: `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${(0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .hiddenEditAdvice */ .p)(host)}`),
+			...(baseline && changes.length > 0 && findings.length === 0
+				? [
+					unappliedInputs.length > 0
+						? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
+						: (0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .hiddenEditWarning */ .tZ)(host, baseline),
+				]
+				: []),
 		],
 	};
 };
@@ -27872,7 +27897,7 @@ const editedFlags = (host) => {
 		name: flag.slice(2),
 		from: current.get(flag)?.at(-1) ?? '',
 		to: next.get(flag) ?? '',
-		description: `${flag} (${path})`,
+		description: `${flag} (${next.has(flag) ? path : 'removed, or lost with a drop-in'})`,
 	}));
 };
 const pendingEditsOfAdopted = (host) => {
@@ -45437,4 +45462,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9a250f82b4756b37a6d7178668057dd96db3d25f8f1c3e4c20bfdcd16440e1c9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4a25f48b536af2cb9d50da1f6b16a705541cd430b4e58ac170456418c0b11af5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1143,6 +1143,7 @@ const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, input
 	];
 };
 
+var external_node_util_ = __webpack_require__(57975);
 var desired = __webpack_require__(90672);
 var request = __webpack_require__(92767);
 var release = __webpack_require__(20532);
@@ -1360,6 +1361,7 @@ const certificateLifetimeInputs = ({ certificates }, { files }) => {
 
 
 
+
 const NEW_CLUSTER = {
 	'bin-dir': '/usr/local/bin',
 	'ca-dir': '/etc/etcd/pki',
@@ -1403,11 +1405,16 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 		result = await planWith({ ...result.inputs, ...freeDirs });
 	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
 	// empty: `init` must not change a running cluster.
-	for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version']] : []) {
-		const droppable = names.filter((name) => initialInputs[name] && !(name in detected.inputs));
-		const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
-		if (!isPlanEmpty && droppable.length > 0)
-			result = await planWithout(droppable);
+	const droppable = (names) => !detected.clusterExists || (result.plan.kind === 'ready' && result.plan.stages.length === 0)
+		? []
+		: names.filter((name) => initialInputs[name] && !(name in detected.inputs));
+	const inheritedNames = droppable(RECONFIGURING_INPUTS);
+	if (inheritedNames.length > 0)
+		result = await planWithout(inheritedNames);
+	if (droppable(['version']).length > 0) {
+		const withoutVersion = await planWithout(['version']);
+		if (!doSameWork(result.plan, withoutVersion.plan))
+			result = withoutVersion;
 	}
 	const { inputs, desired, plan, warnings, clusterId } = result;
 	if (plan.kind === 'blocked')
@@ -1427,6 +1434,7 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 		plan,
 	};
 };
+const doSameWork = (one, other) => one.kind === 'ready' && other.kind === 'ready' && (0,external_node_util_.isDeepStrictEqual)(one.stages, other.stages);
 const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* createMemberFinder */.T)({
 	inputs,
 	desired: (0,request/* assumedState */.K)(inputs.request),
@@ -1466,13 +1474,13 @@ const detectClusterInputs = async (given, sessions, environment) => {
 	};
 	// Second observation: of the chosen service, to learn the members' names and addresses for `hosts`.
 	const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0]);
-	const hostsInput = (members) => inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? '';
+	const hostsInput = (members, facts) => inputsForMembers({ ...requested, members }, facts, login).inputs.hosts ?? '';
 	// Third observation: of the whole cluster, from which the other inputs are derived.
-	const surveyInputs = parseAfterLogin(() => parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members) }, env));
+	const surveyInputs = parseAfterLogin(() => parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members, serviceFacts) }, env));
 	const { desired, sites, observed } = await observeAsDeploy(surveyInputs, sessions, environment);
 	const hasEtcd = (host) => host && (host.container ?? (0,settings_settings/* serviceSettings */.xw)(host));
 	const resolvedMembers = requested.members.map(async (member, index) => hasEtcd(observed.hosts[index]) ? member : withoutSshAlias(member, requested.members, environment));
-	const hosts = hostsInput(await Promise.all(resolvedMembers));
+	const hosts = hostsInput(await Promise.all(resolvedMembers), withRereadSettings(serviceFacts, observed.hosts));
 	const etcdHost = observed.hosts.find(hasEtcd);
 	if (etcdHost === undefined)
 		return { clusterExists: false, inputs: { hosts } };
@@ -1491,6 +1499,10 @@ const detectClusterInputs = async (given, sessions, environment) => {
 		next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
 	});
 };
+const withRereadSettings = (earlier, later) => earlier.map((host, index) => {
+	const settings = (0,settings_settings/* serviceSettings */.xw)(host);
+	return settings?.value('name') === '' && !settings.configFile ? (later[index] ?? host) : host;
+});
 const etcdServicesOn = (hosts) => [
 	...new Set([
 		...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
@@ -2554,4 +2566,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9a250f82b4756b37a6d7178668057dd96db3d25f8f1c3e4c20bfdcd16440e1c9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4a25f48b536af2cb9d50da1f6b16a705541cd430b4e58ac170456418c0b11af5') throw new Error('etcd-deploy was updated during this run; run it again');

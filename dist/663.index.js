@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9a250f82b4756b37a6d7178668057dd96db3d25f8f1c3e4c20bfdcd16440e1c9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4a25f48b536af2cb9d50da1f6b16a705541cd430b4e58ac170456418c0b11af5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,11 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { parseExecStart } from '../../src/etcd/unit/parse-unit.js'
+import { inputsForMembers } from '../../src/init/describe.js'
 import type { InputTexts } from '../../src/init/types.js'
-import { advisedDirectories, directoriesToOmit, NEW_CLUSTER } from '../../src/init/survey.js'
+import {
+  advisedDirectories,
+  directoriesToOmit,
+  doSameWork,
+  NEW_CLUSTER,
+  withRereadSettings,
+} from '../../src/init/survey.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { fillUnsetInputs } from '../../src/plan/unset-inputs/retained-inputs.js'
 import { deploy, readWith } from '../inputs/setting.js'
+import { readyOf } from '../plan/acts.js'
+import { LINE, planFor, release, RUNS, situation, three } from '../plan/adopted/service.fixture.js'
 import * as w from '../plan/fixtures.js'
 
 const SECOND = { 'service-name': 'etcd-events', 'client-port': '2479', 'peer-port': '2480' }
@@ -44,4 +53,33 @@ it('chooses a free bin-dir if the hosts have another etcdctl, unless the user ha
   const plan = makePlan(w.desired, w.observedState(w.hostsOf(host)), { now: w.now })
   expect(advisedDirectories(plan, {})).toEqual({ 'bin-dir': '/opt/etcd-deploy/etcd/bin' })
   expect(advisedDirectories(plan, { 'bin-dir': '/opt/kube/bin' })).toEqual({})
+})
+
+describe('init for a cluster that does not serve', () => {
+  it('keeps the version if the repair is the same without it', () => {
+    const certificates = { ...w.desired.certificates, issuerPem: w.testCa.certPem }
+    const planWith = (version: string) => {
+      const hosts = three({ line: `${LINE} --listen-client-urls=https://0.0.0.0:2379` }).map((host) => ({
+        ...host,
+        binaries: { ...host.binaries, etcdutl: host.binaries.etcd! },
+        service: { ...host.service, activeState: 'activating' },
+      }))
+      const [desired, observed] = situation(hosts, { ...release(version), certificates })
+      const now = new Date(w.now.getTime() + 3700 * 86_400_000)
+      return makePlan(desired, { ...observed, cluster: undefined }, { now })
+    }
+    expect(readyOf(planWith(RUNS)).stages).not.toEqual([])
+    expect(doSameWork(planWith(RUNS), planWith(''))).toBe(true)
+    const healthyPlan = (version: string) => planFor(three({}), release(version))
+    expect(doSameWork(healthyPlan('3.5.33'), healthyPlan(''))).toBe(false)
+  })
+
+  it('finds the name of a member whose process was ending when it was first read', () => {
+    const hostsWith = (...argv: string[]) =>
+      w.hostsOf(w.but(w.runningHost, { process: { pid: 7, exeSha256: '', argv } }))
+    const facts = withRereadSettings(hostsWith('etcd'), hostsWith('etcd', '--name=node1'))
+    expect(inputsForMembers(w.desired, facts, { user: 'root', port: 22 }).inputs.hosts).toContain(
+      'name=node1',
+    )
+  })
 })

@@ -1,4 +1,5 @@
 /** Inspects the hosts for `init`, derives the cluster's inputs, and verifies them with a plan. */
+import { isDeepStrictEqual } from 'node:util'
 import { type Desired, RETAINED_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { SERVICE_NAME, unitName } from '../cluster/paths.js'
@@ -106,10 +107,15 @@ export const surveyHosts = async (
   if (Object.keys(freeDirs).length > 0) result = await planWith({ ...result.inputs, ...freeDirs })
   // Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
   // empty: `init` must not change a running cluster.
-  for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {
-    const droppable = names.filter((name) => initialInputs[name] && !(name in detected.inputs))
-    const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
-    if (!isPlanEmpty && droppable.length > 0) result = await planWithout(droppable)
+  const droppable = (names: readonly InputName[]) =>
+    !detected.clusterExists || (result.plan.kind === 'ready' && result.plan.stages.length === 0)
+      ? []
+      : names.filter((name) => initialInputs[name] && !(name in detected.inputs))
+  const inheritedNames = droppable(RECONFIGURING_INPUTS)
+  if (inheritedNames.length > 0) result = await planWithout(inheritedNames)
+  if (droppable(['version']).length > 0) {
+    const withoutVersion = await planWithout(['version'])
+    if (!doSameWork(result.plan, withoutVersion.plan)) result = withoutVersion
   }
   const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, { state: 'a deploy would be refused' })
@@ -128,6 +134,10 @@ export const surveyHosts = async (
     plan,
   }
 }
+
+/** A cluster that needs a repair has a plan with any inputs, so an input is at fault only if it adds work. */
+export const doSameWork = (one: Plan, other: Plan): boolean =>
+  one.kind === 'ready' && other.kind === 'ready' && isDeepStrictEqual(one.stages, other.stages)
 
 /** Finds and observes the members as `plan` and `deploy` do. */
 const observeAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: InitEnvironment) =>
@@ -191,18 +201,21 @@ const detectClusterInputs = async (
   }
   // Second observation: of the chosen service, to learn the members' names and addresses for `hosts`.
   const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0])
-  const hostsInput = (members: Desired['members']): string =>
-    inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? ''
+  const hostsInput = (members: Desired['members'], facts: readonly HostObserved[]): string =>
+    inputsForMembers({ ...requested, members }, facts, login).inputs.hosts ?? ''
   // Third observation: of the whole cluster, from which the other inputs are derived.
   const surveyInputs = parseAfterLogin(() =>
-    parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members) }, env),
+    parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members, serviceFacts) }, env),
   )
   const { desired, sites, observed } = await observeAsDeploy(surveyInputs, sessions, environment)
   const hasEtcd = (host: HostObserved | undefined) => host && (host.container ?? serviceSettings(host))
   const resolvedMembers = requested.members.map(async (member, index) =>
     hasEtcd(observed.hosts[index]) ? member : withoutSshAlias(member, requested.members, environment),
   )
-  const hosts = hostsInput(await Promise.all(resolvedMembers))
+  const hosts = hostsInput(
+    await Promise.all(resolvedMembers),
+    withRereadSettings(serviceFacts, observed.hosts),
+  )
   const etcdHost = observed.hosts.find(hasEtcd)
   if (etcdHost === undefined) return { clusterExists: false, inputs: { hosts } }
   const { inputs: foundInputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login)
@@ -224,6 +237,16 @@ const detectClusterInputs = async (
     next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
   })
 }
+
+/** A process that is just starting or ending shows no settings, so such a host's later facts are used. */
+export const withRereadSettings = (
+  earlier: readonly HostObserved[],
+  later: readonly HostObserved[],
+): readonly HostObserved[] =>
+  earlier.map((host, index) => {
+    const settings = serviceSettings(host)
+    return settings?.value('name') === '' && !settings.configFile ? (later[index] ?? host) : host
+  })
 
 const etcdServicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
   ...new Set([

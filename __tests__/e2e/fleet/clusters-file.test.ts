@@ -51,7 +51,7 @@ test("the cluster file overrides the action's defaults, and an input overrides t
   const plan = await runDescribed(single, { operation: 'plan' })
   expect(plan.errors).toEqual([])
   expect(plan.log).toContain(`etcd-args comes from ${tempDir}/etcd-clusters.yml:4`)
-  expect(plan.warnings.join()).toContain(`etcd runs with ${QUOTA}, and this plan sets it back to 8589934592`)
+  expect(plan.warnings.join()).toContain(`etcd runs with ${QUOTA}, and this plan changes it to 8589934592`)
 
   const refused = await runDescribed(single, { operation: 'plan', 'allow-downtime': 'false' })
   expect([refused.exitCode, refused.errors.join()]).toEqual([1, expect.stringContaining('allow-downtime')])

@@ -163,3 +163,12 @@ it.each([
     ])
   },
 )
+
+it("the renewal of expired certificates notes once that the clients' certificates may have expired too", () => {
+  const desired = { ...w.desired, certificates: { ...w.desired.certificates, ...SIGNS } }
+  const later = new Date(Date.now() + 101 * 86_400_000)
+  expect(adoptedRenewal(desired, hostWith(), [], later).notes).toEqual([
+    "the certificates of etcd's clients are not renewed, and may have expired too; renew them with the tool that issued them",
+  ])
+  expect(decide({ ...SIGNS, ...DUE }).notes).toEqual([])
+})

@@ -74,6 +74,20 @@ describe('the restart operation after a manual edit of an adopted service', () =
     )
   })
 
+  test('does not blame the unit for a flag that was lost with a drop-in', () => {
+    const { notes } = readyOf(restartOf(three({ started: `${LINE} --max-wals=9` })).plan)
+    expect(notes).toContainEqual(mentioning('--max-wals (removed, or lost with a drop-in)'))
+  })
+
+  test('warns that it does not apply an edit that the drop-in hides, and etcd-args applies it', () => {
+    const hosts = three({ line: `${LINE} --max-wals=9`, dropIn: DROP_IN })
+    const warning = mentioning('(--max-wals: (none) -> 9); a restart does not', 'add it to etcd-args')
+    expect(readyOf(restartOf(hosts).plan).warnings).toContainEqual(warning)
+    expect(readyOf(planFor(hosts)).warnings).toContainEqual(warning)
+    const etcd = { ...desired.etcd, args: [{ name: 'max-wals', value: '9' }] }
+    expect(membersIn(readyOf(planFor(hosts, { etcd })).stages, 'roll')).toHaveLength(3)
+  })
+
   test.each([
     ['other data', three({ added: 'ETCD_WAL_DIR=/log' }), true],
     ['does not have the database', configured(), false],

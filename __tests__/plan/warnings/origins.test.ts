@@ -77,7 +77,7 @@ describe('a flag that the members run with', () => {
   it('causes a warning if etcd-args omits it, and is kept if the advice is followed', () => {
     const observed = deployedWith(QUOTA, HEARTBEAT)
     expect(warningsOf([], observed)).toEqual([
-      `${w.names[0]}: etcd runs with --quota-backend-bytes=12884901888, and this plan sets it back to 8589934592; to keep it, add it to etcd-args`,
+      `${w.names[0]}: etcd runs with --quota-backend-bytes=12884901888, and this plan changes it to 8589934592; to keep it, add it to etcd-args`,
       `${w.names[0]}: etcd runs with --heartbeat-interval=150, and this plan drops it; to keep it, add it to etcd-args`,
     ])
     expect(planned(withEtcd({ args: [QUOTA, HEARTBEAT] }), observed).stages).toEqual([])

@@ -70,6 +70,7 @@ export interface DropInPlan {
   readonly findings: readonly Obstacle[]
   /** One clause for each setting that changes, without secrets: `--snapshot-count: 10000 -> 50000`. */
   readonly changes: readonly string[]
+  readonly changedFlags?: readonly string[]
   /** The inputs, given now or recorded earlier, that are not in effect on the member. */
   readonly unappliedInputs: readonly OverrideInput[]
   /** True if the new drop-in ends the low `--snapshot-count` that an upgrade has set for one step. */
@@ -423,6 +424,7 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
     ...unchanged,
     findings,
     changes,
+    changedFlags: changedNames,
     unappliedInputs,
     overridden: [...unchanged.overridden, ...execStartEdits.set.map(({ name }) => name)],
     ...(removesSnapshotCount && { removesSnapshotCount }),

@@ -58,6 +58,11 @@ const limit = (amount: string, expected: string): Syntax => {
 }
 
 const COUNT_LIMIT = limit(COUNT, 'a number')
+/** etcd keeps 150 descriptors for itself, and exits if it has no more (server/embed/etcd.go). */
+const FILE_LIMIT: Syntax = {
+  accepts: (value) => COUNT_LIMIT.accepts(value) && bytesIn(value.split(':')[0]!) > 150,
+  expected: `${COUNT_LIMIT.expected}; etcd needs more than 150 open files to start`,
+}
 const SIZE_LIMIT = limit(SIZE, 'a size such as 64M')
 const MEMORY_EXPECTED = 'a size such as 512M or 4G, a percentage, or infinity'
 const MEMORY_LIMIT = matching(`${SIZE}|${PERCENT}|infinity`, MEMORY_EXPECTED)
@@ -119,7 +124,7 @@ const SETTINGS: ReadonlyMap<string, Syntax> = new Map(
     IOWriteBandwidthMax: IO_LIMIT,
     IOReadIOPSMax: IO_LIMIT,
     IOWriteIOPSMax: IO_LIMIT,
-    LimitNOFILE: COUNT_LIMIT,
+    LimitNOFILE: FILE_LIMIT,
     LimitNPROC: COUNT_LIMIT,
     LimitMEMLOCK: SIZE_LIMIT,
     LimitCORE: SIZE_LIMIT,
@@ -142,8 +147,15 @@ export const firstSystemdWith = (name: string): number => SETTINGS.get(name)?.si
 
 const controlledBy = (inputs: string): string => `is controlled by another input; use ${inputs}`
 
+const replacedBy = (name: string): string => `is obsolete in systemd; use ${name}`
+
 /** The reasons for refusing settings that users may expect to work. */
 const REFUSED: readonly (readonly [names: RegExp, reason: string])[] = [
+  [/^MemoryLimit$/, replacedBy('MemoryMax')],
+  [/^CPUShares$/, replacedBy('CPUWeight, whose default is 100 instead of 1024')],
+  [/^BlockIOWeight$/, replacedBy('IOWeight, whose default is 100 instead of 500')],
+  [/^BlockIO(?:Read|Write)Bandwidth$/, replacedBy('IOReadBandwidthMax or IOWriteBandwidthMax')],
+  [/^(?:ReadWrite|ReadOnly|Inaccessible)Directories$/, replacedBy('the same name with Paths at its end')],
   [/^ExecStart$/, controlledBy('etcd-args for flags, and version or bin-dir for the binary')],
   [/^(?:User|Group|DynamicUser)$/, controlledBy('service-user')],
   [/^(?:WorkingDirectory|StateDirectory)$/, controlledBy('data-dir')],

@@ -267,10 +267,16 @@ export const adoptedRenewal = (
     pairs,
     renewalReasons: [...new Set(decisions.flatMap((one) => one.renewalReasons))],
     findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
-    notes: when(
-      pairs.length > 0 && host.otherRunningEtcds.length > 0,
-      'another etcd on its host that reads the same files gets the new certificate too, without a restart',
-    ),
+    notes: [
+      ...when(
+        pairs.length > 0 && host.otherRunningEtcds.length > 0,
+        'another etcd on its host that reads the same files gets the new certificate too, without a restart',
+      ),
+      ...when(
+        pairs.some(({ leaf }) => leaf.notAfter <= now),
+        "the certificates of etcd's clients are not renewed, and may have expired too; renew them with the tool that issued them",
+      ),
+    ],
     warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
   }
 }

@@ -21,7 +21,7 @@ import {
   nextStartOfAdopted,
 } from '../state/adopted.js'
 import { installationOn } from '../state/installation.js'
-import { hiddenEditAdvice } from './hidden-edits.js'
+import { hiddenEditWarning } from './hidden-edits.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
 const unitValue = ({ service }: AdoptedMember, name: string): string =>
@@ -148,12 +148,13 @@ export const dropInRemarks = (host: AdoptedMember, version: string, baseline: Dr
     warnings: [
       ...when(isNewer, `${unusedNote}; set version to ${theirBinary.version} to follow it`),
       ...findings.map(({ problem, next, advisedFlags }) => ({ text: `${problem}; ${next}`, advisedFlags })),
-      ...when(
-        changes.length > 0 && findings.length === 0,
-        unappliedInputs.length > 0
-          ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
-          : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${hiddenEditAdvice(host)}`,
-      ),
+      ...(baseline && changes.length > 0 && findings.length === 0
+        ? [
+            unappliedInputs.length > 0
+              ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
+              : hiddenEditWarning(host, baseline),
+          ]
+        : []),
     ],
   }
 }

@@ -65,7 +65,7 @@ const editedFlags = (host: AdoptedMember): readonly Edit[] => {
       name: flag.slice(2),
       from: current.get(flag)?.at(-1) ?? '',
       to: next.get(flag) ?? '',
-      description: `${flag} (${path})`,
+      description: `${flag} (${next.has(flag) ? path : 'removed, or lost with a drop-in'})`,
     }))
 }
 

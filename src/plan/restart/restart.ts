@@ -10,6 +10,7 @@ import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
 import { ofMember } from '../../message.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
+import { hiddenEditWarnings } from '../adopted/hidden-edits.js'
 import { containerFindings } from '../adopted/unmanaged.js'
 import { blockedIfAny, refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
@@ -217,6 +218,7 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
     warnings: [
       // A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
       ...(reboot ? editRemarks : []),
+      ...hiddenEditWarnings(hostsToRestart, observed),
       ...undecidedHosts(desired, observed, turns).map(unknownRebootNeedWarning),
       ...observed.hosts
         .map(({ member }) => bootFactsOf(observed, member))

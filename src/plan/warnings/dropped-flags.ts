@@ -63,7 +63,7 @@ export const withDroppedFlagWarnings = (
   if (runDesired.operation !== 'deploy' || plan.stages.length === 0 || runDesired.etcd.clearsArgs) return plan
   const warnings = runDesired.members.flatMap((member) =>
     flagsDroppedFrom(runDesired, observed, member).map(({ name, value, after }) => {
-      const effect = after === undefined ? 'drops it' : `sets it back to ${redactValue(`--${name}`, after)}`
+      const effect = after === undefined ? 'drops it' : `changes it to ${redactValue(`--${name}`, after)}`
       const flag = `--${name}=${redactValue(`--${name}`, value)}`
       return {
         subject: member.name,
