@@ -1545,6 +1545,7 @@ const readLogOptions = (flags, now) => {
 
 var advised_command = __webpack_require__(81367);
 var found_start = __webpack_require__(59164);
+var log_files = __webpack_require__(20189);
 var src_failure = __webpack_require__(1633);
 var external_node_stream_ = __webpack_require__(57075);
 var run_script = __webpack_require__(15687);
@@ -1656,6 +1657,7 @@ const mergeByTime = async function* (streams, maxWaitMs) {
 
 
 
+
 const FOLLOW_WAIT_MS = 250;
 const printLogs = async (run, options, print) => {
 	const all = run.desired.members;
@@ -1704,8 +1706,12 @@ const findJournals = async ({ ci, inputs }, members, sessions, wanted) => {
 			return [];
 		if (at < 0)
 			return { member };
+		const etcd = choice.etcds[at];
+		const file = etcd && (0,log_files/* onlyLogFile */.Dn)((0,found_start/* startSettings */.Y_)(etcd)?.value('log-outputs'));
+		if (file)
+			ci.warning(`${member.name} logs to ${file} instead of the journal; read that file on its host`);
 		// A host keeps the journal of a service that has been removed.
-		const { serviceName, owner } = choice.etcds[at] ?? choice.sampleEtcd;
+		const { serviceName, owner } = etcd ?? choice.sampleEtcd;
 		if (serviceName !== undefined)
 			return { member, source: { session: hosts[at].session, serviceName } };
 		ci.warning(`${member.name} runs in ${owner} instead of a systemd service, so it has no journal; use ${(0,advised_command/* shell */.vf) `crictl logs`} or ${(0,advised_command/* shell */.vf) `docker logs`} there`);
@@ -2302,4 +2308,4 @@ const openRun = async (commandLine, context) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4a25f48b536af2cb9d50da1f6b16a705541cd430b4e58ac170456418c0b11af5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '60fb22eef6def50244c47dc6df737fb53f88054b29810c15ed894e016a1e8953') throw new Error('etcd-deploy was updated during this run; run it again');

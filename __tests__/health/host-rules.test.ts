@@ -74,6 +74,7 @@ const OOM = journalRow('Main process exited, code=killed, status=9/KILL', "Faile
 type Case = readonly [title: string, output: HostOutput, finding: string, answers?: typeof good]
 
 const RETRYING = 'ActiveState=activating SubState=auto-restart Result=exit-code MainPID=0'
+const DROP_IN = 'deleted-drop-in|/kv.service.d/zz-etcd-deploy.conf'
 const BY_HAND = 'holder|89|0::/user.slice/session-1.scope'
 
 const FAULTS: readonly Case[] = [
@@ -154,6 +155,11 @@ const FAULTS: readonly Case[] = [
     'warning boot',
   ],
   ['a wrong clock', { rows: ['now|1030'] }, 'warning clock'],
+  ['a deleted drop-in', { rows: [`${DROP_IN}|in-use`] }, 'warning boot'],
+  ['a crash without the drop-in', { unit: FAILED, rows: [EXIT, DROP_IN] }, 'error stopped', DOWN],
+  ['a crash without the data disk', { unit: FAILED, rows: [EXIT, 'unmounted|/d'] }, 'error stopped', DOWN],
+  ['a stop without the data disk', { unit: STOPPED, rows: ['unmounted|/d'] }, 'error stopped', DOWN],
+  ['a crash with a log file', { unit: FAILED, rows: [EXIT, 'log-outputs|/e.log'] }, 'error stopped', DOWN],
 ]
 
 describe('the health rules for hosts', () => {
@@ -173,6 +179,7 @@ describe('the health rules for hosts', () => {
 
   it.each<readonly [string, HostOutput]>([
     ['a healthy host', {}],
+    ['a member that has returned to its original tool', { rows: [DROP_IN] }],
     ['a large disk with 2% free', { disk: '1000000 20000 60000000 1000000' }],
     ['a small disk that is half empty', { disk: '512 256 1000 500' }],
     ['a file system without an inode limit', { disk: '50000 40000 0 0' }],
@@ -190,6 +197,14 @@ describe('the health rules for hosts', () => {
   ])('find no problem with %s', (_, output) => {
     const rules = withSecond(output).rules.filter(({ kind }) => KINDS.includes(kind))
     expect(rules.map(({ result }) => result)).toEqual(KINDS.map(() => 'passed'))
+  })
+
+  it('advise once for members that fail in the same way', () => {
+    const endpoints = good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded'))
+    const members = endpoints.map(() => hostWith({ unit: FAILED, rows: [EXIT, DROP_IN] }))
+    expect(healthAdvice(verdictOn({ members }, { ...good, endpoints }), { queriedFrom: 'hosts' })).toBe(
+      'run the deploy operation, which restores the deleted drop-in /kv.service.d/zz-etcd-deploy.conf; if it was deleted on purpose, fix the cause that journalctl -u kv shows on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3',
+    )
   })
 
   it('do not advise stopping the temporary etcd of a restore', () => {

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFile
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
-import type { DiscoveredMember } from '../../src/cluster/paths.js'
+import { type DiscoveredMember, STATE_DIR } from '../../src/cluster/paths.js'
 import { holdLock, lockFilePath } from '../../src/host/lock.js'
 import { inspectMemberHost } from '../../src/observe/health/host-readings.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
@@ -52,9 +52,14 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     }
     unit()
     stub('sleep', ':')
-    const site = siteOf(localSession(argv, { PATH: `${cwd}/bin:${ENVIRONMENT.PATH}` }), {
-      serviceName: 'no-such-etcd',
-    })
+    const session = localSession(argv, { PATH: `${cwd}/bin:${ENVIRONMENT.PATH}` })
+    const run: typeof session.run = (command) =>
+      session.run({
+        ...command,
+        script: command.script.replaceAll('</etc/fstab', `<"${cwd}/fstab"`),
+        args: (command.args ?? []).map((arg) => (arg === STATE_DIR ? cwd : arg)),
+      })
+    const site = siteOf({ ...session, run }, { serviceName: 'no-such-etcd' })
     const read = async (discovery?: Partial<DiscoveredMember>) =>
       (await inspectMemberHost({ ...site, ...(discovery && { discovery: discovery as DiscoveredMember }) }))
         .readings
@@ -209,6 +214,60 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
       expect(await nextRelease(context, (dir) => [starting(`${dir}/old/etcd`)], change)).toBe(expected),
     )
   })
+
+  describe('of a deleted drop-in', () => {
+    const path = '/etc/systemd/system/no-such-etcd.service.d/zz-etcd-deploy.conf'
+    const QUOTA = '--quota-backend-bytes=4'
+    const RECORD = `printf '%s\\n' first '0123  ${path}' >.no-such-etcd.loaded`
+    const starts = (flags: string) => `ExecStart={ path=/bin/etcd ; argv[]=/bin/etcd ${flags} ; pid=0 }`
+
+    it.for<readonly [string, readonly string[], boolean, Holder['env']?]>([
+      ['the recorded process', ['InvocationID=first', starts(QUOTA)], true],
+      ['a later process, before systemd is reloaded', [`DropInPaths=/a.conf ${path}`, starts(QUOTA)], true],
+      ['a later process with a flag that the unit lacks', [starts('$ARGS')], true],
+      ['a later process with another value', [starts('--quota-backend-bytes=2')], true],
+      ['a later process with the flags of the unit', [starts(QUOTA)], false],
+      ['a later process with a value from a variable', [starts('--quota-backend-bytes=${N}')], false],
+      ['a later process with flags from a variable', [starts('$ARGS')], false, { ARGS: QUOTA }],
+    ])('tell whether it is in use by %s', async ([, properties, isInUse, env = {}], context) => {
+      const { read, unit } = await holder(context, { flags: [QUOTA], before: RECORD, env })
+      unit(...properties)
+      expect((await read()).service).toMatchObject(ok({ deletedDropIn: { path, isInUse } }))
+    })
+
+    it.for([':', RECORD.replace('zz-etcd-deploy', 'zzz-etcd-deploy-join')])(
+      'report none that was not recorded: %s',
+      async (before, context) => {
+        const { read, unit } = await holder(context, { before })
+        unit('InvocationID=first')
+        expect((await read()).service).toMatchObject(ok({ deletedDropIn: undefined }))
+      },
+    )
+  })
+
+  it("take a stopped member's unmounted disk and log file from the settings of its unit", async (context) => {
+    const before = `printf '/dev/x %s ext4 nofail 0 0\\n' / /no-disk /other >fstab`
+    const { read, stub } = await holder(context, { before })
+    stub('systemctl', 'echo MainPID=0; [ "$3" = MainPID ] || echo ActiveState=failed')
+    const unitFlags = [
+      { name: 'data-dir', value: '/no-disk/etcd' },
+      { name: 'log-outputs', value: '/var/log/etcd.log' },
+    ]
+    expect((await read({ unitFlags })).service).toMatchObject(
+      ok({ unmounted: ['/no-disk'], onlyLogFile: '/var/log/etcd.log' }),
+    )
+  })
+
+  it.for([
+    ['/var/log/etcd.log', '/var/log/etcd.log'],
+    ['/var/log/etcd.log,stderr', undefined],
+  ] as const)(
+    'tell whether --log-outputs %s bypasses the journal',
+    async ([outputs, onlyLogFile], context) => {
+      const { read } = await holder(context, { flags: ['--log-outputs', outputs] })
+      expect((await read()).service).toMatchObject(ok({ onlyLogFile }))
+    },
+  )
 
   it('ignore a file that is only missing for a moment', async (context) => {
     const { read, shell, stub } = await holder(context)

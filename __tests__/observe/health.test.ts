@@ -186,6 +186,7 @@ describe('the cluster health probe', () => {
       { localEtcdctlIndex: 0 },
       'its own host could not query it: env: /bin/etcdctl: No such file or directory',
     ],
+    ['has a stopped etcd', { isHostUp: true, isStopped: true }, 'its own host could not query it'],
     [
       'has rejected the login',
       { isHostUp: true },

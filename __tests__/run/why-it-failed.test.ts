@@ -156,6 +156,13 @@ describe('the explanation of a failed health check', () => {
     )
     expect(error.message).toContain('mount the disk and start the service there')
   })
+
+  it('does not advise starting a stopped member whose disk is not mounted', async () => {
+    const finding = { kind: 'stopped', severity: 'error', members: [], cause: '', next: '' } as const
+    const seen = { ...verdictOf(1), findings: [{ ...finding, symptom: 'disk-not-mounted' as const }] }
+    const { error } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), seen)
+    expect(error.facts.next).toBe(unhealthy(1).facts.next)
+  })
 })
 
 describe('the explanation of a failed bootstrap', () => {

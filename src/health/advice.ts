@@ -10,7 +10,7 @@ import {
 import { DIVERGED_STEP } from '../cluster/status/divergence.js'
 import { OUTDATED_LIST_STEP } from '../cluster/status/raft-members.js'
 import { type NextStep, advisedRun, joinSteps } from '../failure.js'
-import type { HealthStep } from './finding.js'
+import { type HealthStep, mergedSteps } from './finding.js'
 import type { HealthKind } from './kind.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
 
@@ -134,7 +134,7 @@ const rootCauseAdvice = ({ findings }: HealthVerdict): NextStep => {
       cause.members.length === 0 ||
       cause.members.some((member) => firstCauseFor(member) === cause),
   )
-  return joinSteps(firstCauses)
+  return joinSteps(mergedSteps(firstCauses))
 }
 
 /** Returns advice on the most serious problem of an unhealthy verdict. */

@@ -7,7 +7,7 @@ import type { HealthFinding as ReportedFinding } from './reported-finding.js'
 export type { ReportedFinding }
 
 /** How a member fails, if that changes the advice. */
-export type Symptom = 'slow-login' | 'no-leader' | 'host-unreachable' | 'no-forwarding'
+export type Symptom = 'slow-login' | 'no-leader' | 'host-unreachable' | 'no-forwarding' | 'disk-not-mounted'
 
 export interface HealthStep extends NextStep {
   /** Replaces `next` in a diagnosis, which must not advise running `diagnose`. */
@@ -64,6 +64,15 @@ export const mergedMessages = (findings: readonly HealthFinding[]): readonly str
       ? findingMessage(group[0])
       : [mergedCauses(group).join('; '), adviceForAll(group[0])].filter(Boolean).join(': '),
   )
+
+/** Returns one step for the findings that have the same advice, apart from the host it names. */
+export const mergedSteps = (findings: readonly HealthFinding[]): readonly NextStep[] =>
+  groupBy(findings, adviceForAll).map((group) => {
+    const [first] = group
+    const names = [...new Set(group.flatMap(({ members }) => members))].join(', ')
+    const next = adviceForAll(first).replaceAll(' on each host', ` on ${names}`)
+    return group.every((one) => one.next === first.next) ? first : { ...first, next }
+  })
 
 const adviceForAll = ({ members: [member, ...others], next }: HealthFinding): string =>
   member === undefined || others.length > 0 ? next : next.replaceAll(` on ${member}`, ' on each host')

@@ -19,6 +19,12 @@ export interface ServiceReading extends Omit<ServiceFact, 'unit'> {
   readonly forcesNewClusterIn?: string | undefined
   /** An etcd outside the unit that has the member's database open, while the unit has no process. */
   readonly outsidePid?: number
+  /** etcd-deploy's drop-in, if it is gone. `isInUse`: the running etcd is known to have started with it. */
+  readonly deletedDropIn?: { readonly path: string; readonly isInUse: boolean } | undefined
+  /** The mount points in /etc/fstab that should hold the data or the WAL, but are not mounted. */
+  readonly unmounted?: readonly string[]
+  /** The file to which etcd logs instead of the journal. */
+  readonly onlyLogFile?: string | undefined
 }
 
 export interface ProcessReading {

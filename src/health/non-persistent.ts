@@ -29,6 +29,7 @@ export const describeNonPersistentPaths = (
 ): readonly { readonly problem: string; readonly next: string }[] =>
   groupBy(nonPersistentPaths, ({ kind, place }) => `${kind} ${place}`).map((group) => {
     const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place)
-    const paths = [...new Set(group.map(({ path }) => path))].join(', ')
-    return { problem: `needs ${paths} on ${where}`, next }
+    const paths = [...new Set(group.map(({ path }) => path))]
+    const isMountPoint = paths.includes(group[0].place)
+    return { problem: isMountPoint ? `needs ${where}` : `needs ${paths.join(', ')} on ${where}`, next }
   })

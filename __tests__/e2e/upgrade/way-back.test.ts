@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { FORMS } from '../../../lab/layouts/lay-out.js'
 import { adopt, type Adopted } from '../support/adopted.js'
@@ -9,7 +9,7 @@ import { blankHosts, e2eLab, LATEST } from '../support/lab.js'
 
 const HOSTS = [1, 2, 3]
 const [OLD, NEW] = LATEST
-const { service } = FORMS['by-hand'].placesOn(1)
+const { service, dataDir } = FORMS['by-hand'].placesOn(2)
 const archives = mkdtempSync(join(tmpdir(), 'archives-'))
 /** A run that needs an archive fails: that of the old release is missing, and the other one is empty. */
 const OFFLINE = { archive: join(archives, 'etcd-{version}.tar.gz') }
@@ -52,4 +52,36 @@ test('health reports purged drop-ins, and deploy restores them without a quorum 
   expect(await versionsIn(cluster)).toEqual([NEW, NEW, NEW])
   expect(await cluster.etcdctl('get', '--print-value-only', 'kept')).toContain('yes')
   await cluster.succeed('health', { 'fail-on': 'boot' })
+})
+
+test('health reports a drop-in that was deleted without a change of version, and an unmounted disk', async () => {
+  const cluster = await adopt(lab, 'by-hand', HOSTS, OLD)
+  const settings = { version: OLD, 'etcd-args': '--quota-backend-bytes=4294967296' }
+  const dropIns = `/etc/systemd/system/${service}.service.d`
+  const restart = `systemctl restart ${service}`
+  const purge = `rm -r ${dropIns}; systemctl daemon-reload`
+  await cluster.succeed('deploy', settings)
+  await cluster.succeed('health', { 'fail-on': 'boot' })
+
+  // The first member is the recorded process, the second a later one, and the third has left the drop-in.
+  await lab.on(1, purge)
+  await lab.on(2, `${restart}; ${purge}`)
+  await lab.on(3, `${purge}; ${restart}`)
+  const purged = await cluster.refusal('health', { 'fail-on': 'boot' })
+  expect(purged.failure).toContain('the health check has 2 warnings')
+  expect(purged.failure).toContain(`${dropIns}/zz-etcd-deploy.conf was deleted`)
+  expect(purged.failure).toContain('run the restart operation')
+  await cluster.succeed('restart')
+  await cluster.succeed('deploy', settings)
+  await cluster.succeed('health', { 'fail-on': 'boot' })
+
+  onTestFinished(async () => void (await lab.on(2, "sed -i '/^\\/disk /d' /etc/fstab; rm -rf /disk")))
+  await lab.on(
+    2,
+    `systemctl stop ${service}; mv ${dataDir} /disk; mkdir ${dataDir}; echo '/disk ${dataDir} none bind,nofail 0 0' >>/etc/fstab`,
+  )
+  const { failure } = await cluster.refusal('health', { 'health-timeout': '1s' })
+  expect(failure).toContain(`${dataDir} is listed in /etc/fstab, but is not mounted`)
+  expect(failure).toContain(`run mount ${dataDir} on`)
+  expect(failure).not.toContain('firewall')
 })

@@ -1,4 +1,5 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { onlyLogFile } from '../unit/log-files.js'
 import type table from './flag-table.json'
 
 /*
@@ -102,8 +103,6 @@ const V2_PROXY = refusedIfNew(
   'is for a proxy of the v2 API, which keeps no data: this action deploys only members',
 )
 
-const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
-
 const LOG_OUTPUT_RULES = [
   // embed/config_logging.go setupLogging, in 3.4 to 3.7.
   refused(
@@ -113,7 +112,7 @@ const LOG_OUTPUT_RULES = [
   {
     ...refusedIfNew(
       'takes the log out of the journal, where this action reads why a member failed',
-      (value) => value !== '' && !value.split(',').some(isInJournal),
+      (value) => onlyLogFile(value) !== undefined,
     ),
     fix: 'add stderr (as in stderr,FILE)',
   },

@@ -1,8 +1,15 @@
-/** Lets a sandboxed etcd write the log files that `--log-outputs` names. */
+/** Finds the log files that `--log-outputs` names, and lets a sandboxed etcd write them. */
 import { posix } from 'node:path'
 import type { Layout } from '../../cluster/desired.js'
 import { isWithin, parentOf } from '../../cluster/paths.js'
 import { quoteWord } from './parse-unit.js'
+
+/** Returns the first file in a value of `--log-outputs` that keeps etcd's log out of the journal. */
+export const onlyLogFile = (logOutputs = ''): string | undefined => {
+  const outputs = logOutputs.split(',')
+  const isInJournal = outputs.some((output) => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output))
+  return isInJournal || logOutputs === '' ? undefined : outputs[0]
+}
 
 /**
  * Returns the directories of the log files that the sandbox would make read-only. A whole directory must be

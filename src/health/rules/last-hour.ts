@@ -4,6 +4,7 @@
  */
 import { lastFlag } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
+import { onlyLogFile } from '../../etcd/unit/log-files.js'
 import { count } from '../../text.js'
 import { formatDuration, formatTimeOfDay } from '../../time/format.js'
 import type { HealthFinding } from '../finding.js'
@@ -190,8 +191,7 @@ const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[]
 const whyJournalIsIncomplete = ({ journal, settings = [] }: CheckedMember): MissingReading | undefined => {
   if (!journal?.ok) return undefined
   const { since, loggedSince } = journal.value
-  const outputs = lastFlag(settings, 'log-outputs') || 'default'
-  if (loggedSince === undefined || !/\b(?:default|stderr|stdout|systemd\/journal)\b/.test(outputs))
+  if (loggedSince === undefined || onlyLogFile(lastFlag(settings, 'log-outputs')))
     return unavailable('etcd does not log to the journal')
   if (!['info', 'debug'].includes(lastFlag(settings, 'log-level') || 'info'))
     return unavailable('etcd logs them only with --log-level=info')

@@ -36,6 +36,7 @@ export const SERVICE_RUNNING = memberRule({
             members: [name],
             cause: stoppedCause(name, service),
             ...(nextStepOf(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
+            ...unmountedDiskCause(name, service),
             rootCauseOf: OUTAGE_SYMPTOMS,
           }) as const,
       ),
@@ -93,6 +94,22 @@ const stoppedCause = (member: string, service: ServiceReading): string => {
   return service.result.startsWith('start-limit') ? `${why}, and has reached systemd's start limit` : why
 }
 
+/** Without its disk, etcd finds an empty directory, so neither its log nor another start helps. */
+const unmountedDiskCause = (member: string, { name, unmounted: [point] = [] }: ServiceReading) =>
+  point === undefined
+    ? undefined
+    : ({
+        symptom: 'disk-not-mounted',
+        evidence: `${point} is listed in /etc/fstab, but is not mounted`,
+        next: `run ${shell`mount ${point}`} on ${member}, because the member's data may be on that disk, and then ${restartCommands(name)} there; if the disk is gone, correct /etc/fstab`,
+        nextRun: null,
+      } as const)
+
+const restartCommands = (name: string): string =>
+  `${shell`systemctl reset-failed ${name}`} and ${shell`systemctl restart ${name}`}`
+
+const logOf = ({ name, onlyLogFile }: ServiceReading): string => onlyLogFile ?? shell`journalctl -u ${name}`
+
 const stoppedAdvice = (member: string, service: ServiceReading, { state }: RuleInput): NextStep => {
   const { name, loadState } = service
   // If the host is not a member, a manually started etcd would exit again.
@@ -107,12 +124,18 @@ const stoppedAdvice = (member: string, service: ServiceReading, { state }: RuleI
     return { next: `${shell`systemctl status ${name}`} on ${member} shows what the unit requires to start` }
   if (service.activeState === 'activating' && !isDownAfterCrash(service))
     return {
-      next: `${shell`journalctl -u ${name}`} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; the plan operation shows what a deploy would repair`,
+      next: `${logOf(service)} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; the plan operation shows what a deploy would repair`,
       nextRun: advisedRun('plan'),
     }
   if (!isDownAfterCrash(service)) return { next: `run ${shell`systemctl start ${name}`} on ${member}` }
+  const fix = `fix the cause that ${logOf(service)} shows on ${member}`
+  if (service.deletedDropIn)
+    return {
+      next: `run the deploy operation, which restores the deleted drop-in ${service.deletedDropIn.path}; if it was deleted on purpose, ${fix}`,
+      nextRun: advisedRun('deploy'),
+    }
   return {
-    next: `fix the cause that ${shell`journalctl -u ${name}`} shows on ${member}, and run ${shell`systemctl reset-failed ${name}`} and ${shell`systemctl restart ${name}`} there; if its data is lost, the plan operation shows how to recover`,
+    next: `${fix}, and run ${restartCommands(name)} there; if its data is lost, the plan operation shows how to recover`,
     nextRun: advisedRun('plan'),
   }
 }
@@ -133,7 +156,7 @@ export const NO_RECENT_RESTARTS = memberRule({
       .filter(({ reading }) => reading.recent > 0)
       .map(({ name, health, reading: { service, recent } }) => {
         const { lastExit } = service
-        const journals = `${shell`journalctl -u ${service.name}`}${lastExit.ended.includes('SIGKILL') ? ` (and ${shell`journalctl -k`} for the OOM killer)` : ''}`
+        const journals = `${logOf(service)}${lastExit.ended.includes('SIGKILL') ? ` (and ${shell`journalctl -k`} for the OOM killer)` : ''}`
         return {
           severity: 'warning',
           members: [name],
@@ -162,13 +185,13 @@ export const STARTS_AT_BOOT = memberRule({
     if (!boot?.ok) return boot
     // A part that could not be read keeps the rule from passing, but must not hide another obstacle.
     const { nonPersistent, nextRelease } = boot.value
-    const others = [...bootObstacles(member.name, boot.value), ...otherReleaseWarnings(member, boot.value)]
+    const others = [...bootObstacles(member.name, boot.value), ...otherStartWarnings(member, boot.value)]
     if (others.length > 0) return boot
     if (!nonPersistent.ok) return nonPersistent
     return nextRelease === '' ? unavailable('the unit starts another binary, whose version is unknown') : boot
   },
   evaluate: (members) => [
-    ...members.flatMap((member) => otherReleaseWarnings(member, member.reading)),
+    ...members.flatMap((member) => otherStartWarnings(member, member.reading)),
     ...members.flatMap(({ name, health, reading }) => {
       const { service, unreadable } = reading
       // The rule `stopped` already reports a missing or masked unit that is not running.
@@ -194,12 +217,12 @@ export const STARTS_AT_BOOT = memberRule({
   ],
 })
 
-const otherReleaseWarnings = (
+const otherStartWarnings = (
   { name, health }: CheckedMember,
-  { nextRelease = '' }: BootReading,
+  { nextRelease = '', service }: BootReading,
 ): readonly Omit<HealthFinding, 'kind'>[] => {
   const why = whyNextStartIsUnsafe({ running: health.version, next: nextRelease })
-  if (why === undefined) return []
+  if (why === undefined) return health.down ? [] : deletedDropInWarnings(name, service)
   return [
     {
       severity: 'warning',
@@ -210,6 +233,26 @@ const otherReleaseWarnings = (
     },
   ]
 }
+
+const deletedDropInWarnings = (
+  member: string,
+  { deletedDropIn }: ServiceReading,
+): readonly Omit<HealthFinding, 'kind'>[] =>
+  deletedDropIn?.isInUse
+    ? [
+        {
+          severity: 'warning',
+          members: [member],
+          ...memberCause(
+            member,
+            'would lose the flags and systemd settings of its drop-in at its next start',
+          ),
+          evidence: `${deletedDropIn.path} was deleted`,
+          next: `restore that file and run ${shell`systemctl daemon-reload`} on ${member} before any restart or reboot; if you have no copy, run the restart operation, which refuses to drop a quota that the data needs, and then deploy your etcd-args and systemd-settings again`,
+          nextRun: null,
+        },
+      ]
+    : []
 
 type BootObstacle = readonly [evidence: string, next: string]
 

@@ -7,6 +7,7 @@ import type { TurnMarker } from '../../cluster/roll/turn.js'
 import { parseVersion } from '../../cluster/version.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
+import { onlyLogFile } from '../../etcd/unit/log-files.js'
 import {
   type BootReading,
   type DiskReading,
@@ -64,9 +65,10 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
 /** Only paths are taken from a config file, because its other settings may be secret. */
 const expectedPaths = ({ layout, discovery }: Site): readonly EtcdFlag[] => [
   { name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
-  ...(discovery?.config?.filter(({ name }) => /^(?:data|wal)-dir$|(?:cert|key|ca)-file$/.test(name)) ?? [
-    { name: 'wal-dir', value: walDirFlag(layout) },
-  ]),
+  ...(discovery?.config?.filter(({ name }) =>
+    /^(?:data-dir|wal-dir|log-outputs)$|(?:cert|key|ca)-file$/.test(name),
+  ) ?? [{ name: 'wal-dir', value: walDirFlag(layout) }]),
+  ...(discovery?.unitFlags ?? []),
 ]
 
 export interface HostSignalContext {
@@ -132,6 +134,12 @@ const parseService = (
       .flatMap((name) => unitProperty(rows, name)?.split(' ') ?? [])
       .filter(Boolean),
     forcesNewClusterIn: rows('forces')[0]?.[0],
+    deletedDropIn: rows('deleted-drop-in').map(([path = '', use]) => ({
+      path,
+      isInUse: use === 'in-use',
+    }))[0],
+    unmounted: rows('unmounted').map(([point = '']) => point),
+    onlyLogFile: onlyLogFile(rows('log-outputs')[0]?.[0]),
     lastExit: exitReasonInJournal(fromBase64(rows('journal')[0]?.[0])),
   })
 }

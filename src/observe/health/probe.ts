@@ -34,6 +34,8 @@ interface ProbedEndpoint {
   readonly localEtcdctlIndex?: number
   /** Set if the member's host cannot run etcdctl, although it has answered over SSH. */
   readonly isHostUp?: boolean
+  /** Set if the search of that host has found the member stopped. */
+  readonly isStopped?: boolean
   readonly client?: TokenClient | undefined
 }
 
@@ -213,7 +215,7 @@ const FIREWALL_HINT = 'a firewall may close its client port to the other hosts'
 /** Adds that a firewall may explain why another host could not reach an endpoint. */
 const withFirewallHint = (
   entry: HealthEntry,
-  { isHostUp }: ProbedEndpoint,
+  { isHostUp, isStopped }: ProbedEndpoint,
   ownFailure: Extract<Answer<HealthEntry>, { ok: false }> | undefined,
 ): Answer<HealthEntry> => {
   const ownCause = `its own host could not query it${ownFailure ? `: ${ownFailure.reason}` : ''}`
@@ -222,7 +224,7 @@ const withFirewallHint = (
     cause: [entry.cause, ownCause, hint].filter(Boolean).join('; '),
   })
   // A host without etcdctl has probably lost etcd too.
-  if (ownFailure?.isEtcdctlMissing) return { ok: true, value: withHint() }
+  if (isStopped || ownFailure?.isEtcdctlMissing) return { ok: true, value: withHint() }
   if (isHostUp) return { ok: true, value: withHint(FIREWALL_HINT) }
   return { ok: true, value: { ...withHint(`${FIREWALL_HINT}, or the host is off`), isHostUnreachable: true } }
 }

@@ -175,6 +175,8 @@ const adviceForDown = (
   { desired, progress: { verdict } }: Run,
   down: readonly DownMember[],
 ): NextStep | undefined => {
+  // The health check has named the disk, and a start without it would create an empty member.
+  if (verdict?.findings.some(({ symptom }) => symptom === 'disk-not-mounted')) return undefined
   if (down.some(({ kind }) => kind === 'refused')) {
     return {
       next: 'mount the disk and start the service there; if the disk is permanently lost, the plan operation shows what to do for each host',

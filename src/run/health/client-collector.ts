@@ -17,12 +17,13 @@ export const probeFromHosts = ({ desired, progress }: Run, sites: readonly Site[
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
       const localEtcdctlIndex = hostsWithEtcdctl.findIndex(({ member }) => member === name)
-      const isHostUp =
-        sites.some(({ member }) => member === name) || progress.hostsDenyingLogin?.includes(name)
+      const site = sites.find(({ member }) => member === name)
+      const isHostUp = site !== undefined || progress.hostsDenyingLogin?.includes(name)
       return {
         name,
         endpoint: clientUrl,
         ...(localEtcdctlIndex >= 0 ? { localEtcdctlIndex } : isHostUp && { isHostUp }),
+        ...(site?.discovery?.owner && !site.discovery.process && { isStopped: true }),
       }
     }),
     etcdctls: hostsWithEtcdctl.map(etcdctlOn),

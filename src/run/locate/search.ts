@@ -5,6 +5,7 @@ import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type DiscoveredMember, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import type { RunSettings } from '../../cluster/request.js'
+import { startSettings } from '../../etcd/unit/found-start.js'
 import {
   Failure,
   type FailureFacts,
@@ -87,6 +88,14 @@ export const discoverMember = async (
     ? await checkMemberFiles(session, etcd.running.process, filesToCheckForDiscovery(etcd, explicitLayout))
     : []
   const discovery = decideDiscovery(member, etcd, explicitLayout, files)
+  if (etcd && !etcd.running) {
+    const flags = startSettings(etcd)?.knownFlags ?? []
+    // A value with `$` has a variable that the search has not read.
+    const unitFlags = flags.filter(
+      ({ name, value }) => ['data-dir', 'wal-dir', 'log-outputs'].includes(name) && !value.includes('$'),
+    )
+    return { ...discovery, unitFlags }
+  }
   if (desired.operation !== 'backup') return discovery
   const toolsOrReason = await withSnapshotTool(makeSite(session, desired, discovery), discovery)
   return { ...discovery, toolsOrReason }

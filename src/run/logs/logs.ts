@@ -2,6 +2,7 @@
 import { shell } from '../../advised-command.js'
 import type { Member } from '../../cluster/member.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
+import { onlyLogFile } from '../../etcd/unit/log-files.js'
 import { errorClause, errorSentence, Failure } from '../../failure.js'
 import { type JournalLine, type JournalRange, streamJournal } from '../../host/journal.js'
 import type { LogOptions } from '../../inputs/log-options.js'
@@ -90,8 +91,11 @@ const findJournals = async (
     const [member, at] = [named[index]!, hosts.findIndex((host) => host.member === given)]
     if (![given, member].some(isAmong(wanted))) return []
     if (at < 0) return { member }
+    const etcd = choice.etcds[at]
+    const file = etcd && onlyLogFile(startSettings(etcd)?.value('log-outputs'))
+    if (file) ci.warning(`${member.name} logs to ${file} instead of the journal; read that file on its host`)
     // A host keeps the journal of a service that has been removed.
-    const { serviceName, owner } = choice.etcds[at] ?? choice.sampleEtcd
+    const { serviceName, owner } = etcd ?? choice.sampleEtcd
     if (serviceName !== undefined) return { member, source: { session: hosts[at]!.session, serviceName } }
     ci.warning(
       `${member.name} runs in ${owner} instead of a systemd service, so it has no journal; use ${shell`crictl logs`} or ${shell`docker logs`} there`,

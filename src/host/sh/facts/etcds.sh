@@ -23,7 +23,7 @@ unit_search_path="$unit_dir /run/systemd/system /run/systemd/transient /run/syst
 [ /lib/systemd/system -ef /usr/lib/systemd/system ] || unit_search_path="$unit_search_path /lib/systemd/system"
 report_if_timed_out() { [ "$1" -ne 124 ] || print_row unsearched "$2"; } # STATUS WHAT
 encode_stdin() { head -c 16384 | base64 -w0; }
-identifying_variables() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
+identifying_variables() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LOG_OUTPUTS|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
 # Prints the prefix that runs a command as a process's user. Files named on its command line are read that
 # way, because any user can put any path there.
 run_as_prefix_of() { # PID
@@ -37,7 +37,9 @@ report_config_file() { # KEY PATH [RUN-AS-PREFIX]
   ${3-} test -f "$2" || { print_row config "$1" "$2"; return 0; }
   config_lines=$(timeout 5 ${3-} head -c 65536 -- "$2")
   report_if_timed_out $? 'config files'
-  config_lines=$(printf '%s\n' "$config_lines" | grep -E "^[[:space:]{]*[\"']?($identifying_flags)[\"']?[[:space:]]*:" | head -n 64)
+  # Take log-outputs only if its list ends on the same line, because a part of a list is not valid YAML.
+  config_lines=$(printf '%s\n' "$config_lines" |
+    grep -E -e "^[[:space:]{]*[\"']?($identifying_flags)[\"']?[[:space:]]*:" -e '^log-outputs: *\[.*\]' | head -n 64)
   print_row config "$1" "$2" "$(printf '%s\n' "$config_lines" | encode_stdin)"
 }
 has_member_data() { # DIRECTORY

@@ -54,7 +54,7 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
   ids=$(awk '/^[UG]id:/ { printf "%s ", $2 } /^Groups:/ { for (i = 2; i <= NF; i++) printf "%s%s", $i, (i < NF ? "," : "") }' "/proc/$pid/status")
   uid=${ids%% *} gid=${ids#* } gid=${gid%% *} groups=${ids##* }
   process_cwd=$(readlink -- "/proc/$pid/cwd")
-  variables=$(tr '\0' '\n' <"/proc/$pid/environ" | grep -E '^ETCD_(NAME|QUOTA_BACKEND_BYTES|[A-Z_]*_(FILE|URLS))=')
+  variables=$(tr '\0' '\n' <"/proc/$pid/environ" | grep -E '^ETCD_(NAME|LOG_OUTPUTS|QUOTA_BACKEND_BYTES|[A-Z_]*_(FILE|URLS))=')
   config=$(tr '\0' '\n' <"/proc/$pid/cmdline" | config_file_argument)
   [ -n "$config" ] || config=$(printf '%s\n' "$variables" | sed -n 's/^ETCD_CONFIG_FILE=//p')
   case $config in '' | /*) ;; *) config=$process_cwd/$config ;; esac

@@ -10,9 +10,10 @@
 # - the file that exists while a rolling operation has not finished with this member, or ''
 # - then etcd flags (`--NAME=VALUE`) to assume if the flags of the running process cannot be read
 #
-# Rows are tab-separated. This file prints `now SECONDS`, `unit PROPERTY=VALUE`, `shadowed VARIABLE`, and
-# `forces SOURCE` where force-new-cluster is set. The files in signals/ print the rest, and read the variables
-# that are set here. Each line `. PATH` is replaced with that file's text at build time, even inside quotes.
+# Rows are tab-separated. This file prints `now SECONDS`, `unit PROPERTY=VALUE`, `shadowed VARIABLE`,
+# `log-outputs VALUE`, `unmounted MOUNT-POINT`, and `forces SOURCE` where force-new-cluster is set. The files
+# in signals/ print the rest, and read the variables that are set here. Each line `. PATH` is replaced with
+# that file's text at build time, even inside quotes.
 
 # Prints the certificates, command line, environment and sockets, and sets `$pid` to the main process or 0.
 report_running_member() {
@@ -93,7 +94,11 @@ fi
 . signals/next-start.sh
 # This sets `$data_dir` and `$wal_dir`, and replaces "$@" with the TLS and config files that must exist.
 . signals/paths.sh
+print_row log-outputs "$log_outputs"
+. lib/unmounted.sh
+[ -n "$container" ] || print_unmounted 'unmounted	' "$data_dir" "$wal_dir"
 . signals/ca-files.sh
+. signals/drop-in.sh
 # shellcheck disable=SC2016 # the included text is the script of that shell
 run_with_timeout sh -c '
 . signals/files.sh
