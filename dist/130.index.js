@@ -1445,7 +1445,8 @@ const adoptedChange = (desired, observed, member, host, { now, moved: readdresse
 	const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE);
 	if (addressReasons.length > 0)
 		restartCauses.set('address', addressReasons);
-	const overridden = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .whyStartIsUnsafe */ .fR)(observed, host) === undefined ? undefined : requested.overridden;
+	const needsDropIn = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_21__/* .whyStartIsUnsafe */ .fR)(observed, host) !== undefined || (0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .restoresLostDropIn */ .U)(host, requested.overridden);
+	const overridden = needsDropIn ? requested.overridden : undefined;
 	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host, overridden), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(host)];
 	const dropInMessages = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .dropInRemarks */ .q0)(host, version, dropInPlan ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_15__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
@@ -16371,4 +16372,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '60fb22eef6def50244c47dc6df737fb53f88054b29810c15ed894e016a1e8953') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cbe6447f1cf832a8445d00cf5d31da8e9c1f29c38bd310f40e73375f9da94034') throw new Error('etcd-deploy was updated during this run; run it again');

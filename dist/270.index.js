@@ -11021,7 +11021,7 @@ const deletedDropInWarnings = (member, { deletedDropIn }) => deletedDropIn?.isIn
 			members: [member],
 			...(0,health_finding/* memberCause */.Of)(member, 'would lose the flags and systemd settings of its drop-in at its next start'),
 			evidence: `${deletedDropIn.path} was deleted`,
-			next: `restore that file and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`} on ${member} before any restart or reboot; if you have no copy, run the restart operation, which refuses to drop a quota that the data needs, and then deploy your etcd-args and systemd-settings again`,
+			next: 'before any restart or reboot, run the deploy operation with your etcd-args and systemd-settings, which restores that file',
 			nextRun: null,
 		},
 	]
@@ -27900,6 +27900,7 @@ const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 __webpack_require__.d(__webpack_exports__, {
+U: function() { return /* binding */ restoresLostDropIn; },
 c2: function() { return /* binding */ pendingEditFindings; },
 d$: function() { return /* binding */ pendingEditsOfAdopted; },
 fT: function() { return /* binding */ editedVariables; }
@@ -27962,6 +27963,13 @@ const pendingEditsOfAdopted = (host) => {
 		...editedVariables(host),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(configChangedSince, { kind: 'config file', name: '', from: '', to: '', description }),
 	];
+};
+const restoresLostDropIn = (host, planned) => {
+	if (host.adopted.override.unitText !== undefined)
+		return false;
+	const edits = pendingEditsOfAdopted(host);
+	return (edits.some(({ kind, to }) => kind === 'flag' && to === '') &&
+		edits.every(({ name }) => planned.includes(name)));
 };
 const pendingEditFindings = (host, overridden) => {
 	// The files of an unconfirmed change are ours, and are rolled back or confirmed first.
@@ -34770,7 +34778,7 @@ const RECORDED_FIELDS = {
     exposed:ExposedFact userExists account:AccountFact listeners:ListenerFact foreignEtcd:ForeignEtcdFact
     dormantEtcd:DormantEtcdFact hiddenUnit unsearched foundData:UnexplainedData bootstrapMarker
     downgradeNote restoring abandoned unconfirmed moving dataFolders handshake:HandshakeFact rejectedFrom pairRefused
-    environment:EnvironmentFact settingSources:EnvironmentRow quotaBytes peers wire:HandshakeFact`,
+    environment:EnvironmentFact quotaBytes peers wire:HandshakeFact`,
 	DestroyedFact: 'serviceName clusterId dataDir unitText',
 	HostRestored: 'clusterId oldClusterId',
 	UnfinishedRestore: 'phase clusterId oldClusterId members suffix wasRunning',
@@ -45529,4 +45537,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '60fb22eef6def50244c47dc6df737fb53f88054b29810c15ed894e016a1e8953') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cbe6447f1cf832a8445d00cf5d31da8e9c1f29c38bd310f40e73375f9da94034') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -752,4 +752,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '60fb22eef6def50244c47dc6df737fb53f88054b29810c15ed894e016a1e8953') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cbe6447f1cf832a8445d00cf5d31da8e9c1f29c38bd310f40e73375f9da94034') throw new Error('etcd-deploy was updated during this run; run it again');

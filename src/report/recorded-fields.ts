@@ -76,7 +76,7 @@ export const RECORDED_FIELDS = {
     exposed:ExposedFact userExists account:AccountFact listeners:ListenerFact foreignEtcd:ForeignEtcdFact
     dormantEtcd:DormantEtcdFact hiddenUnit unsearched foundData:UnexplainedData bootstrapMarker
     downgradeNote restoring abandoned unconfirmed moving dataFolders handshake:HandshakeFact rejectedFrom pairRefused
-    environment:EnvironmentFact settingSources:EnvironmentRow quotaBytes peers wire:HandshakeFact`,
+    environment:EnvironmentFact quotaBytes peers wire:HandshakeFact`,
   DestroyedFact: 'serviceName clusterId dataDir unitText',
   HostRestored: 'clusterId oldClusterId',
   UnfinishedRestore: 'phase clusterId oldClusterId members suffix wasRunning',

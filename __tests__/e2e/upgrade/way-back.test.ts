@@ -70,8 +70,7 @@ test('health reports a drop-in that was deleted without a change of version, and
   const purged = await cluster.refusal('health', { 'fail-on': 'boot' })
   expect(purged.failure).toContain('the health check has 2 warnings')
   expect(purged.failure).toContain(`${dropIns}/zz-etcd-deploy.conf was deleted`)
-  expect(purged.failure).toContain('run the restart operation')
-  await cluster.succeed('restart')
+  expect(purged.failure).toContain('run the deploy operation')
   await cluster.succeed('deploy', settings)
   await cluster.succeed('health', { 'fail-on': 'boot' })
 

@@ -190,6 +190,19 @@ describe('the detected layout (directories, user, binary) of an adopted etcd ser
 })
 
 describe('an adopted cluster', () => {
+  test('a deploy restores the flags of a deleted drop-in, if etcd-args has all of them', () => {
+    const purged = three({ started: `${LINE} --quota-backend-bytes=4294967296 --max-wals=9` })
+    const args = [
+      { name: 'quota-backend-bytes', value: '4294967296' },
+      { name: 'max-wals', value: '9' },
+    ]
+    const { units } = readyOf(planFor(purged, { etcd: { ...desired.etcd, args } }))
+    expect(units[0]?.text).toContain('--quota-backend-bytes=4294967296')
+    expect(findingsOf(planFor(purged, { etcd: { ...desired.etcd, args: args.slice(1) } }))).toContainEqual(
+      expect.objectContaining({ kind: 'edited-since-start' }),
+    )
+  })
+
   const edited = { line: `${LINE} --snapshot-count=7`, started: LINE }
 
   test('without TLS gets no advice to set an input that would be refused', () => {

@@ -248,7 +248,7 @@ const deletedDropInWarnings = (
             'would lose the flags and systemd settings of its drop-in at its next start',
           ),
           evidence: `${deletedDropIn.path} was deleted`,
-          next: `restore that file and run ${shell`systemctl daemon-reload`} on ${member} before any restart or reboot; if you have no copy, run the restart operation, which refuses to drop a quota that the data needs, and then deploy your etcd-args and systemd-settings again`,
+          next: 'before any restart or reboot, run the deploy operation with your etcd-args and systemd-settings, which restores that file',
           nextRun: null,
         },
       ]

@@ -20,7 +20,7 @@ import { forceFlagFindings } from '../checks/environment.js'
 import { foreignDataFindings } from '../checks/identity.js'
 import { hasUnusableCertificate } from '../checks/links.js'
 import { plainWildcardFindings } from '../checks/plain-listeners.js'
-import { pendingEditFindings } from '../differences/pending-edits.js'
+import { pendingEditFindings, restoresLostDropIn } from '../differences/pending-edits.js'
 import { diffLines, sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
 import type { FileChange } from '../plan.js'
@@ -184,7 +184,9 @@ export const adoptedChange = (
   const restartCauses = restartCausesOf(desired, host, version, dropInPlan)
   const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(movedReason)
   if (addressReasons.length > 0) restartCauses.set('address', addressReasons)
-  const overridden = whyStartIsUnsafe(observed, host) === undefined ? undefined : requested.overridden
+  const needsDropIn =
+    whyStartIsUnsafe(observed, host) !== undefined || restoresLostDropIn(host, requested.overridden)
+  const overridden = needsDropIn ? requested.overridden : undefined
   const restartBlockers = [...pendingEditFindings(host, overridden), ...forceFlagFindings(host)]
   const dropInMessages = dropInRemarks(host, version, dropInPlan ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)

@@ -79,6 +79,16 @@ export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
   ]
 }
 
+/** Checks whether the only pending edits are flags that went with our drop-in, all of them `planned`. */
+export const restoresLostDropIn = (host: AdoptedMember, planned: readonly string[]): boolean => {
+  if (host.adopted.override.unitText !== undefined) return false
+  const edits = pendingEditsOfAdopted(host)
+  return (
+    edits.some(({ kind, to }) => kind === 'flag' && to === '') &&
+    edits.every(({ name }) => planned.includes(name))
+  )
+}
+
 /**
  * Reports settings of an adopted member that were edited since it started, and missing environment files. Any
  * restart would be affected by them, and rolling back our own change would not help. Reports nothing while a
