@@ -136,6 +136,7 @@ const READS = [
   'readRunningFacts',
   'queryHostReadings',
   'readService',
+  'readSettingSources',
   'rejectedConnections',
   'peersWithOpenStream',
   'withNewSnapshotRestored',

@@ -95,7 +95,13 @@ it('the unfinished removal of a member is recorded on a remaining host', async (
 })
 
 it('a rolling step that renames the service is recorded under both service names', async () => {
-  const adopted = { layout: { ...w.desired.layout, serviceName: 'former' } } as HostObserved['adopted'] & {}
+  const adopted: HostObserved['adopted'] = {
+    layout: { ...w.desired.layout, serviceName: 'former' },
+    units: [],
+    program: { path: '/usr/bin/etcd', version: '3.6.14' },
+    override: {},
+    peerCaPem: '',
+  }
   await markerFiles(undefined, { adopted }).save(TURN)
   expect([await markersOn(one, 'former'), await markersOn(one)]).toEqual([[TURN], [TURN]])
 })

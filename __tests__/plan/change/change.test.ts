@@ -195,19 +195,26 @@ describe('an upgrade', () => {
 
 describe('a member list that differs from hosts', () => {
   it.each([
-    ['a host is not a member', w.cluster.members.slice(1), one, 'not-a-member'],
+    ['a host is not a member', w.cluster.members.slice(1), one, 'not-a-member', /member list|leave/],
     [
       'a member is not in hosts',
       [...w.cluster.members, { ...w.cluster.members[0]!, id: 'ff', name: 'x', peerUrls: ['https://x:1'] }],
       'x (ff)',
       'not-in-hosts',
+      /leave/,
     ],
-    ['a member is a learner', w.cluster.members.map((row) => ({ ...row, isLearner: true })), one, 'learner'],
-  ])('blocks a rolling change if %s', (_, members, member, kind) => {
+    [
+      'a member is a learner',
+      w.cluster.members.map((row) => ({ ...row, isLearner: true })),
+      one,
+      'learner',
+      /finishes adding it/,
+    ],
+  ])('blocks a rolling change if %s', (_, members, member, kind, next) => {
     const plan = planOf(changed({}, { cluster: { ...cluster, members } }))
     expect(plan).toMatchObject({ kind: 'blocked' })
     expect(findingsOf(plan)).toContainEqual(
-      expect.objectContaining({ kind, member, next: expect.stringMatching(/member list|leave/) as string }),
+      expect.objectContaining({ kind, member, next: expect.stringMatching(next) as string }),
     )
   })
 })
