@@ -17,8 +17,8 @@ import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
 import { HOSTS } from './desired-state.js'
 
-const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...] [--mixed]
-                       [--action DIR [--ignore NAME,...] | --without RULE] [--shorten N]
+const USAGE = `usage: script/campaign [--minutes N] [--operations N] [--seed S | --replay CHAIN] [--only NAME,...]
+                       [--mixed] [--action DIR [--ignore NAME,...] | --without RULE] [--shorten N]
        script/campaign --sum RESULT...`
 const ROOT = resolve(import.meta.dirname, '..')
 const CACHE = join(ROOT, '.cache/campaign')
@@ -29,6 +29,7 @@ const readOptions = () => {
   const { values, positionals } = parseArgs({
     options: {
       minutes: text,
+      operations: text,
       seed: text,
       replay: text,
       action: text,
@@ -41,9 +42,14 @@ const readOptions = () => {
     },
     allowPositionals: process.argv.includes('--sum'),
   })
-  const { minutes = '60', shorten = '20', seed = randomBytes(3).toString('hex') } = values
-  if (![minutes, shorten].every((number) => /^\d{1,5}$/.test(number)))
-    throw new Error('--minutes and --shorten take whole minutes')
+  const {
+    minutes = '60',
+    operations = '99999',
+    shorten = '20',
+    seed = randomBytes(3).toString('hex'),
+  } = values
+  if (![minutes, operations, shorten].every((number) => /^\d{1,5}$/.test(number)))
+    throw new Error('--minutes, --operations and --shorten take whole numbers')
   if (!/^[\w.]{1,40}$/.test(seed)) throw new Error('a seed has up to 40 letters, digits and dots')
   const only = values.only?.split(',') ?? []
   if (only.some((name) => !ONLY_NAMES.includes(name)))
@@ -61,6 +67,7 @@ const readOptions = () => {
     ignored,
     seed,
     minutes: Number(minutes),
+    operations: Number(operations),
     shorten: Number(shorten),
     files: positionals,
   }
@@ -147,7 +154,9 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
     ? [replayed]
     : generateChains(options.seed, mirroredReleases(context.lab), options.only)
   await mkdir(join(CACHE, seed), { recursive: true })
-  const [outcomes, isOver]: [Outcome[], () => boolean] = [[], deadlineAfter(options.minutes)]
+  const [outcomes, isTimeUp]: [Outcome[], () => boolean] = [[], deadlineAfter(options.minutes)]
+  const isOver = (stepsOfChain = 0): boolean =>
+    isTimeUp() || outcomes.flatMap(({ steps }) => steps).length + stepsOfChain >= options.operations
   const result = { product, seed, outcomes }
   for (const chain of chains) {
     context.log(describeChain(chain))

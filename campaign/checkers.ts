@@ -8,23 +8,17 @@ import { parse } from 'yaml'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Activity } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { prefixRange, type Connection, connectionTo, headerOf } from './etcd.js'
-import { Violation, type CheckerName } from './violations.js'
+import { checkForeignFiles } from './foreign-files.js'
+import { SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './initial-state.js'
+import { assertNone, Violation, type CheckerName } from './violations.js'
 import { DEPENDENT, eventually } from './hosts.js'
-import { hasOwnLayout, hasTls, type Texts } from './desired-state.js'
+import { hasOwnLayout, hasTls, SYSTEMD_SETTINGS, type Texts } from './desired-state.js'
 
 /** The keys below this prefix are written once, and every member must always have them. */
 export const FIXED = 'fixed/'
 export const FIXED_KEYS = ['a', 'b', 'c'].map((name) => `${FIXED}${name}`)
 
 const SLOW_MS = 60_000
-
-const assertNone = (checker: CheckerName, found: readonly string[]): void => {
-  if (found.length > 0)
-    throw new Violation(
-      checker,
-      `${found.slice(0, 5).join('; ')}${found.length > 5 ? ` (${found.length} in all)` : ''}`,
-    )
-}
 
 /** Checks that the revisions seen by one writer or watch only increase, even across a restore. */
 export const checkRevisionOrder = (
@@ -194,6 +188,13 @@ const describeProcess = async ({ lab, service }: Cluster, host: number): Promise
   return [line, ...Object.entries(settings).map(([name, value]) => `--${name}=${String(value)}`)].join(' ')
 }
 
+/** Returns the `systemd-settings` of the campaign that a member's process runs with. */
+const systemdSettingsOn = async ({ lab, service }: Cluster, host: number): Promise<readonly string[]> => {
+  const process = `/proc/$(systemctl show -P MainPID ${service})`
+  const text = await lab.on(host, `cat ${process}/limits ${process}/environ`)
+  return Object.entries(SYSTEMD_SETTINGS).flatMap(([line, effect]) => (effect.test(text) ? line : []))
+}
+
 /**
  * Returns how a running member differs from the workflow's inputs. If `stop-after` holds the member back, only
  * the changes that cannot pause count.
@@ -206,6 +207,7 @@ const differencesOn = (cluster: Cluster, host: number, isHeldBack: boolean): Pro
     const certificate = served && new X509Certificate(served.raw)
     const plain = connectionTo(() => cluster.plainEndpoints(host))
     const process = await describeProcess(cluster, host)
+    const settings = (await systemdSettingsOn(cluster, host)).join() || 'none'
     const status = await member.call('Maintenance/Status', {}, SLOW_MS)
     const seen = {
       members: rows
@@ -237,6 +239,7 @@ const differencesOn = (cluster: Cluster, host: number, isHeldBack: boolean): Pro
       ...(status.text(2) === inputs['version'] ? [] : [`version ${status.text(2)}`]),
       ...(listensAtIpv6 === (cluster.desired.atIpv6?.listen ?? false) ? [] : ['listen=']),
       ...(lacks('etcd-args', process) ? ['etcd-args'] : []),
+      ...([undefined, settings].includes(inputs['systemd-settings']) ? [] : [`systemd-settings ${settings}`]),
       ...(lacks('certificate-sans', certificate?.subjectAltName) ? ['certificate-sans'] : []),
     ]
     return [
@@ -271,9 +274,6 @@ const userDifferencesOn = (cluster: Cluster, host: number): Promise<readonly str
         await ask('Authenticate', { 1: name, 2: password }).catch(() => found.push(`the password of ${name}`))
     return found.map((difference) => `host ${host}: ${difference}`)
   })
-
-export const SNAPSHOTS_KEPT = 3
-export const SNAPSHOT_DIR = '/srv/snapshots'
 
 const listLeftoversScript = (clusterId: string): string => `
 systemctl list-units --all --plain --no-legend 'etcd-deploy-*'
@@ -377,6 +377,7 @@ export const checkStep = async (
   const differences = members.map((host) => differencesOn(cluster, host, heldBack.includes(host)))
   assertNone('job-done', (await Promise.all(differences)).flat())
   assertNone('job-done', (await Promise.all(members.map((host) => userDifferencesOn(cluster, host)))).flat())
+  await checkForeignFiles(cluster)
   const { ignored } = cluster.context
   if (!ignored.includes('dependents')) await checkDependents(cluster, withDependent)
   if (!ignored.includes('piled-up')) await checkLeftovers(cluster)

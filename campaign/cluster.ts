@@ -9,6 +9,7 @@ import { labAuthority, type Pair } from '../lab/layouts/authority.js'
 import type { StartOptions } from '../lab/runner.js'
 import { type Clients, startClients } from './clients.js'
 import { type Connection, connectionTo, type Endpoint } from './etcd.js'
+import type { Inventory } from './foreign-files.js'
 import { HOSTS, type Texts, type DesiredState } from './desired-state.js'
 
 /** What all chains of a campaign share. */
@@ -57,6 +58,8 @@ export class Cluster {
   checkedWrites = 0
   /** The ID of each host's member, as of the last check. */
   memberIds: ReadonlyMap<number, bigint> = new Map()
+  /** By host, the files that no run may lose. */
+  readonly foreignFiles = new Map<number, Inventory>()
   /** The number of runs of the action. */
   runs = 0
   /** The names of the members that have had a second address. */
@@ -196,7 +199,8 @@ export class Cluster {
     return { 'client-cert': client.certificate, 'client-key': client.key }
   }
 
-  private candidateEndpoints(host: number): readonly Endpoint[] {
+  /** Returns every endpoint that a host's member may have during a change. */
+  candidateEndpoints(host: number): readonly Endpoint[] {
     const urls = this.addressesOf(host).flatMap((address) =>
       CLIENT_PORTS.map((port) => `https://${address}:${port}`),
     )

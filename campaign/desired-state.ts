@@ -50,6 +50,13 @@ export const OWN_SETTINGS: Texts = {
   'certificate-subject': 'O=first,CN=etcd',
 }
 
+/** The values of `systemd-settings`, each with its effect on the `limits` and `environ` of the process. */
+export const SYSTEMD_SETTINGS: Readonly<Record<string, RegExp>> = {
+  'Environment=GOGC=50': /\bGOGC=50\0/,
+  'Environment=GOMEMLIMIT=2GiB': /\bGOMEMLIMIT=2GiB\0/,
+  'LimitNOFILE=16384': /^Max open files +\d+ +16384 /m,
+}
+
 /** Checks whether the desired layout is the action's own. */
 export const hasOwnLayout = ({ inputs }: DesiredState): boolean => inputs['layout'] === 'own'
 

@@ -2,7 +2,11 @@
  * A client of etcd's gRPC API, with the field numbers of api/etcdserverpb/rpc.proto. The JSON gateway is not
  * an option, because etcd ignores the client certificate's user there.
  */
+import { once } from 'node:events'
+import http, { type IncomingMessage } from 'node:http'
 import { type ClientHttp2Session, connect } from 'node:http2'
+import https from 'node:https'
+import { text } from 'node:stream/consumers'
 import type { PeerCertificate, SecureContext, TLSSocket } from 'node:tls'
 import { grpcStream } from '../lab/grpc.js'
 import { decode, encode, type Fields, type Message } from './protobuf.js'
@@ -90,6 +94,17 @@ export const connectionTo = (endpoints: () => readonly Endpoint[]): Connection =
     close,
   }
 }
+
+/** Returns a member's Prometheus metrics from whichever of its endpoints responds. */
+export const metricsAt = (endpoints: readonly Endpoint[]): Promise<string> =>
+  Promise.any(
+    endpoints.map(async ({ url, secureContext }) => {
+      const options = { secureContext, agent: false, signal: AbortSignal.timeout(30_000) }
+      const request = (secureContext ? https : http).get(`${url}/metrics`, options)
+      const [response] = (await once(request, 'response')) as [IncomingMessage]
+      return text(response)
+    }),
+  )
 
 /** Returns the cluster ID in hexadecimal and the revision from a response header. */
 export const headerOf = (answer: Message): { readonly clusterId: string; readonly revision: bigint } => ({

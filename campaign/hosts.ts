@@ -56,15 +56,15 @@ export const removeDependent = (lab: Lab, host: number): Promise<unknown> =>
 
 /**
  * Deletes the TLS files that a change of `ca-dir` has left, as docs/hosts.md advises. After a CA rotation, the
- * action cannot recognize them as its own, and would refuse to return to their directory.
+ * action cannot recognize them as its own, and would refuse to return to their directory. Returns their paths.
  */
-export const removeUnusedTlsFiles = (lab: Lab, host: number): Promise<unknown> =>
-  lab.on(
-    host,
-    `for dir in ${CA_DIRS.join(' ')}; do
-  grep -rqsF $dir /etc/systemd/system || rm -f $dir/ca.pem $dir/etcd.pem $dir/etcd-key.pem
-done`,
-  )
+export const removeUnusedTlsFiles = async (lab: Lab, host: number): Promise<readonly string[]> => {
+  const script = `for dir in ${CA_DIRS.join(' ')}; do
+  grep -rqsF $dir /etc/systemd/system && continue
+  for name in ca.pem etcd.pem etcd-key.pem; do rm -f $dir/$name && echo $dir/$name; done
+done`
+  return (await lab.on(host, script)).split('\n')
+}
 
 /**
  * Kills a running member, and deletes its data and WAL. If `service` is not active, the unit is looked up,

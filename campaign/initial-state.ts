@@ -1,8 +1,9 @@
 import { FORMS, LAYOUT_VERSION } from '../lab/layouts/lay-out.js'
 import type { Chain } from './chains.js'
-import { SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './checkers.js'
 import { type DesiredState, HOSTS, minorOf, OWN_SETTINGS } from './desired-state.js'
-import { seededRandom } from './random.js'
+
+export const SNAPSHOTS_KEPT = 3
+export const SNAPSHOT_DIR = '/srv/snapshots'
 
 const COMMON_INPUTS = {
   soak: '0s',
@@ -15,11 +16,10 @@ const COMMON_INPUTS = {
 
 /** Returns the workflow that a chain starts with, except for its CA. */
 export const initialState = (
-  { name, form, members, minor }: Omit<Chain, 'steps'>,
+  { form, members, minor }: Omit<Chain, 'steps'>,
   releases: readonly string[],
 ): DesiredState => {
-  const patches = releases.filter((release) => minorOf(release) === minor)
-  const version = patches.length > 0 ? seededRandom(name).pick('release', patches) : LAYOUT_VERSION
+  const version = releases.findLast((release) => minorOf(release) === minor) ?? LAYOUT_VERSION
   return {
     members: HOSTS.slice(0, members),
     leaving: [],

@@ -44,9 +44,16 @@ export const predictState = (step: Step, before: DesiredState, releases: readonl
 
 /**
  * These apply to few clusters, and would often lose their turn to an operation that makes them inapplicable:
- * `own-layout` also enables TLS, and an upgrade in one run leaves nothing to stage.
+ * `own-layout` also enables TLS and ends the original tool's part, and an upgrade in one run leaves nothing to
+ * stage.
  */
-const ON_TOP: readonly OperationName[] = ['tls', 'staged-patch', 'staged']
+const ON_TOP: readonly OperationName[] = [
+  'tls',
+  'purged-drop-in',
+  'package-upgrade',
+  'staged-patch',
+  'staged',
+]
 
 /** Removes and returns the first operation that applies, or the first of all if none does. */
 export type Draw = (applies: (name: OperationName) => boolean) => OperationName

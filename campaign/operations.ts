@@ -5,6 +5,8 @@ import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
 import type { Backup, Cluster } from './cluster.js'
 import { prefixRange, headerOf } from './etcd.js'
 import { checkWithFaultPair } from './fault-pairs.js'
+import { recordForeignFiles } from './foreign-files.js'
+import { TOOL_EVENTS } from './other-tools.js'
 import { Violation } from './violations.js'
 import { eventually, loseData, reinstall, mirroredReleases, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
@@ -34,6 +36,8 @@ export interface Operation {
   readonly allows?: 'others' | 'back'
   /** True if it takes members down, or may stop all of them. */
   readonly hitsMembers?: true
+  /** True if the members that it takes down keep their data, so that none may be replaced. */
+  readonly keepsData?: true
   /** Edits the workflow or damages the cluster, and returns the jobs to run. The last one gets the fault. */
   begin(cluster: Cluster, random: Random): Promise<readonly Job[]> | readonly Job[]
 }
@@ -211,6 +215,7 @@ const EVENTS = {
       const [lost, spare] = [random.pick('host', desired.members), random.pick('spare', spareHosts(desired))]
       cluster.desired = { ...desired, members: [...desired.members.filter((host) => host !== lost), spare] }
       await reinstall(cluster.lab, [lost])
+      await recordForeignFiles(cluster, [lost])
       await cluster.addAddresses()
       return [{ ...DEPLOY, inputs: { prune: 'true' } }]
     },
@@ -219,6 +224,7 @@ const EVENTS = {
     runs: ['deploy'],
     allows: 'others',
     hitsMembers: true,
+    keepsData: true,
     begin: async ({ lab, desired, service }) => {
       const stop = `systemctl kill -s KILL ${service}; systemctl stop ${service}`
       await Promise.all(desired.members.map((host) => lab.on(host, stop)))
@@ -307,7 +313,7 @@ const leaveUnusedSpace = (cluster: Cluster): Promise<void> =>
       await member.call('KV/Compact', { 1: revision, 2: true }, 30_000)
   })
 
-export type OperationName = ChangeName | keyof typeof EVENTS
+export type OperationName = ChangeName | keyof typeof EVENTS | keyof typeof TOOL_EVENTS
 
 const DEPLOYS = Object.fromEntries(
   Object.entries(CHANGES).map(([name, change]) => [name, deployOperation(change)]),
@@ -316,6 +322,7 @@ const DEPLOYS = Object.fromEntries(
 export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
   ...(DEPLOYS as Record<ChangeName, Operation>),
   ...EVENTS,
+  ...TOOL_EVENTS,
 }
 
 export const OPERATION_NAMES = Object.keys(OPERATIONS) as readonly OperationName[]

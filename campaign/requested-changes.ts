@@ -6,6 +6,7 @@ import {
   hasTls,
   OWN_SETTINGS,
   spareHosts,
+  SYSTEMD_SETTINGS,
   type DesiredState,
   withInputs,
   withMembers,
@@ -76,8 +77,8 @@ export const CHANGES = {
     'local-http-listener': ['true'],
     'metrics-urls': ['http://{address}:2391'],
     'keep-proxy': ['true'],
-    'systemd-settings': ['Environment=GOGC=50', 'LimitNOFILE=16384'],
   }),
+  'systemd-settings': inputChange({ 'systemd-settings': Object.keys(SYSTEMD_SETTINGS) }, () => true),
   places: inputChange({
     'bin-dir': ['/opt/other/bin'],
     'ca-dir': [CA_DIRS[1]],

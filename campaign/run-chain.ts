@@ -7,6 +7,7 @@ import type { Chain } from './chains.js'
 import { Cluster, type CampaignContext } from './cluster.js'
 import { headerOf } from './etcd.js'
 import { runJobWithFault } from './faults.js'
+import { checkForeignFiles, recordForeignFiles } from './foreign-files.js'
 import { Violation, type CheckerName } from './violations.js'
 import { reinstall, mirroredReleases, startDependent } from './hosts.js'
 import { initialState } from './initial-state.js'
@@ -14,11 +15,12 @@ import { DEPLOY, runUntilDone } from './jobs.js'
 import { FIXED_KEYS, checkMemberIds, waitUntilServing } from './checkers.js'
 import { seededRandom } from './random.js'
 import { type StepRecord, runStep } from './step.js'
-import { HOSTS, withInputs } from './desired-state.js'
+import { clusterVersion, HOSTS, withInputs } from './desired-state.js'
 
 /** How a chain has ended. */
 export interface Outcome {
   readonly chain: string
+  readonly form: Chain['form']
   /** If an invariant was violated, that happened in the last step. */
   readonly steps: readonly StepRecord[]
   readonly violation?: { readonly checker: CheckerName; readonly what: string }
@@ -44,6 +46,7 @@ const bootstrap = async (
   if (faulted?.result.exitCode !== 0)
     await runUntilDone(cluster, DEPLOY, { isDisrupted: point !== undefined })
   await waitUntilServing(cluster)
+  await checkForeignFiles(cluster)
 }
 
 /** Gives the cluster its first keys, its users, and the units that depend on it. */
@@ -104,18 +107,20 @@ const saveJournals = ({ lab, dir }: Cluster): Promise<unknown> =>
 export const runChain = async (
   context: CampaignContext,
   chain: Chain,
-  { dir, isOver }: { readonly dir: string; readonly isOver: () => boolean },
+  { dir, isOver }: { readonly dir: string; readonly isOver: (stepsDone: number) => boolean },
 ): Promise<Outcome> => {
   await rm(dir, { recursive: true, force: true })
   await mkdir(dir, { recursive: true })
   await writeFile(join(dir, 'chain.json'), `${JSON.stringify(chain, undefined, 1)}\n`)
   const cluster = new Cluster(context, dir, initialState(chain, mirroredReleases(context.lab)))
+  const identity = { chain: chain.name, form: chain.form }
   const steps: StepRecord[] = []
   const recordStep = async (
     operation: StepRecord['operation'],
     run: (record: StepRecord) => Promise<void>,
   ) => {
-    const record: StepRecord = { operation, runs: 0, seconds: 0 }
+    const release = clusterVersion(cluster.desired)
+    const record: StepRecord = { operation, release, runs: 0, seconds: 0 }
     const [runs, began] = [cluster.runs, performance.now()]
     steps.push(record)
     await run(record).finally(() => {
@@ -128,21 +133,22 @@ export const runChain = async (
   try {
     await reinstall(context.lab, HOSTS)
     cluster.desired = withInputs(cluster.desired, await cluster.addAuthority(context.lab.ca))
+    if (chain.form !== 'own') await layOut(context.lab, chain.form, cluster.desired.members)
+    await recordForeignFiles(cluster, HOSTS)
     if (chain.form === 'own') await recordStep('bootstrap', (record) => bootstrap(cluster, chain, record))
-    else await layOut(context.lab, chain.form, cluster.desired.members)
     cluster.isNewlyAdopted = chain.form !== 'own'
     await populateCluster(cluster, chain)
     for (const step of chain.steps) {
-      if (isOver()) break
+      if (isOver(steps.length)) break
       await recordStep(step.operation, (record) => runStep(cluster, step, record))
     }
     await rm(dir, { recursive: true })
-    return { chain: chain.name, steps }
+    return { ...identity, steps }
   } catch (error) {
     await saveJournals(cluster)
     return error instanceof Violation
-      ? { chain: chain.name, steps, violation: { checker: error.checker, what: error.message } }
-      : { chain: chain.name, steps: steps.slice(0, -1), error: (error as Error).stack ?? String(error) }
+      ? { ...identity, steps, violation: { checker: error.checker, what: error.message } }
+      : { ...identity, steps: steps.slice(0, -1), error: (error as Error).stack ?? String(error) }
   } finally {
     await cluster.clients.stop()
   }

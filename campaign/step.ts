@@ -2,6 +2,8 @@
 import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type FaultInjection, runJobWithFault, type FaultName, FAULTS } from './faults.js'
+import { acceptChanges, recordForeignFiles } from './foreign-files.js'
+import { isLook, watchLook } from './looks.js'
 import { Violation } from './violations.js'
 import { eventually, mirroredReleases, reinstall, removeUnusedTlsFiles, startDependent } from './hosts.js'
 import {
@@ -36,6 +38,8 @@ import {
  */
 export interface StepRecord {
   operation: OperationName | 'bootstrap'
+  /** The cluster's version when the step began. */
+  readonly release: string
   also?: OperationName
   fault?: FaultName
   point?: string
@@ -171,6 +175,22 @@ const runInterruptedJob = async (cluster: Cluster, context: StepContext, first: 
   })
 }
 
+const runWithoutFault = (cluster: Cluster, job: Job, earlier: DesiredState): Promise<void> => {
+  const run = () => runUntilDone(cluster, job, { isDisrupted: false, earlier })
+  return isLook(job.operation) && !job.mustFail ? watchLook(cluster, job.operation, run) : run()
+}
+
+/**
+ * Runs a plan and one of the scheduled checks beside writers, and returns the plan's outputs. The check may
+ * fail, because it reports what the step's fault has left in the journals.
+ */
+const lookAtCluster = async (cluster: Cluster, random: Random): Promise<Texts> => {
+  const look = (operation: string) => watchLook(cluster, operation, () => runJob(cluster, { operation }))
+  const { outputs } = await look('plan')
+  await look(random.pick('look', ['health', 'health', 'status', 'diagnose']))
+  return outputs
+}
+
 /** Returns the hosts that `stop-after` holds back. If none is left, removes that input from the workflow. */
 const checkPausedRollout = async (
   cluster: Cluster,
@@ -200,7 +220,7 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
     await job.before?.()
     if (job === last && random.fraction('plan') < 1 / 3) await planFirst(cluster, job)
     if (job === last && step.fault) await runInterruptedJob(cluster, { step, record, earlier }, job)
-    else await runUntilDone(cluster, job, { isDisrupted: false, earlier })
+    else await runWithoutFault(cluster, job, earlier)
   }
   const isDisrupted = record.fault !== undefined
   if (last.followedBy) {
@@ -219,7 +239,7 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   if (!isDone || cluster.hasAdvisedSans) await runUntilDone(cluster, DEPLOY, { isDisrupted })
   cluster.hasAdvisedSans = false
   await waitUntilServing(cluster)
-  const { outputs } = await runJob(cluster, { operation: 'plan' })
+  const outputs = await lookAtCluster(cluster, random)
   if (outputs['plan-kind'] !== 'none')
     throw new Violation('job-done', outputs['failure'] || `the next plan is: ${outputs['plan-summary']}`)
 
@@ -229,7 +249,8 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   const isUndisturbed = !faultHitMembers && !hasAccident
   const changesHosts = operationsIn(record).some(({ inputs }) => inputs?.includes('hosts'))
   // A member may have been removed before its line in `hosts` was restored, and a full disk can corrupt data.
-  const mayReplace = hasAccident || record.fault === 'disk-full' || changesHosts
+  const losesData = operationsIn(record).some(({ hitsMembers, keepsData }) => hitsMembers && !keepsData)
+  const mayReplace = losesData || record.fault === 'disk-full' || changesHosts
   const keepsUnits = isUndisturbed || (record.operation === 'restore' && !faultHitMembers)
   await checkStep(cluster, {
     steady: isUndisturbed ? staying : [],
@@ -240,9 +261,14 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   // Another tool's files remain on a removed host, and the action does not update them, so reinstall the
   // host.
   const { leaving } = cluster.desired
-  if (!hasOwnLayout(earlier) && leaving.length > 0) await reinstall(cluster.lab, leaving)
+  if (!hasOwnLayout(earlier) && leaving.length > 0) {
+    await reinstall(cluster.lab, leaving)
+    await recordForeignFiles(cluster, leaving)
+  }
   if (operationsIn(record).some(({ inputs }) => inputs?.includes('ca-cert')))
-    await Promise.all(HOSTS.map((host) => removeUnusedTlsFiles(cluster.lab, host)))
+    await Promise.all(
+      HOSTS.map(async (host) => acceptChanges(cluster, host, await removeUnusedTlsFiles(cluster.lab, host))),
+    )
   cluster.desired = { ...cluster.desired, leaving: [] }
   await Promise.all(members.map((host) => startDependent(cluster.lab, host, cluster.service)))
 }

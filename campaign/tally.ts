@@ -49,7 +49,21 @@ const tableBy = (
 /** Indents the later lines of a message, so that they stay inside the item. */
 const listItem = (text: string): string => `- ${text.replaceAll('\n', '\n  ')}`
 
-const summarizeProduct = (product: string, results: readonly Result[]): readonly string[] => {
+/** Lists the bundles in the order of `results`, each with its own count. */
+const bundleTable = (results: readonly Result[]): readonly string[] => [
+  '| bundle | seeds | operations | failures |',
+  '| --- | --- | --- | --- |',
+  ...[...new Set(results.map(({ product }) => product))].map((product) => {
+    const its = results.filter((result) => result.product === product)
+    const outcomes = its.flatMap((result) => result.outcomes)
+    const counts = [outcomes.flatMap(({ steps }) => steps), outcomes.filter(({ violation }) => violation)]
+    const cells = [product, its.map(({ seed }) => seed).join(', '), ...counts.map(({ length }) => length)]
+    return `| ${cells.join(' | ')} |`
+  }),
+]
+
+/** Returns the sums in Markdown. A fix does not restart the count, so they cover all bundles. */
+export const tally = (results: readonly Result[]): string => {
   const outcomes = results.flatMap((result) => result.outcomes)
   const steps = outcomes.flatMap((outcome) => outcome.steps)
   const failures = outcomes.filter(({ violation }) => violation)
@@ -61,9 +75,7 @@ const summarizeProduct = (product: string, results: readonly Result[]): readonly
   const missing = OPERATION_NAMES.filter((name) => !steps.some(({ operation }) => operation === name))
   const bound = (100 * upperBound(failures.length, steps.length)).toPrecision(2)
   return [
-    `## ${product}`,
-    '',
-    `Seeds: ${results.map(({ seed }) => seed).join(', ')}. Chains: ${outcomes.length}.`,
+    `Chains: ${outcomes.length}. Adopted clusters: ${outcomes.filter(({ form }) => form !== 'own').length}.`,
     `Operations: ${steps.length}. With a fault: ${steps.filter(({ fault }) => fault).length}. ` +
       `Distinct pairs of consecutive operations: ${new Set(pairs).size}.`,
     `Upgrades, stages, rollbacks and downgrades: ${versionChanges.length}. ` +
@@ -75,19 +87,10 @@ const summarizeProduct = (product: string, results: readonly Result[]): readonly
       ...(violation ? [listItem(`chain ${chain}, step ${length}: ${violation.what}`)] : []),
       ...(error ? [`- chain ${chain}, step ${length + 1} was not checked: ${error.split('\n')[0]}`] : []),
     ]),
+    '',
+    ...bundleTable(results),
+    ...tableBy('etcd before the operation', steps, ({ release }) => release),
     ...tableBy('operation', steps, ({ operation }) => operation),
     ...tableBy('fault', steps, ({ fault }) => fault ?? 'none'),
-    '',
-  ]
+  ].join('\n')
 }
-
-/** Returns the sums for each product, in Markdown. */
-export const tally = (results: readonly Result[]): string =>
-  [...new Set(results.map(({ product }) => product))]
-    .flatMap((product) =>
-      summarizeProduct(
-        product,
-        results.filter((result) => result.product === product),
-      ),
-    )
-    .join('\n')

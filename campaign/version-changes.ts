@@ -16,8 +16,10 @@ const previousPatch: Target = (version, releases) => {
   const patches = patchesOf(version, releases)
   return patches[patches.indexOf(version) - 1]
 }
-const nextMinor: Target = (version, releases) =>
-  releases.find((release) => minorOf(release) > minorOf(version))
+const nextMinor: Target = (version, releases) => {
+  const first = releases.find((release) => minorOf(release) > minorOf(version))
+  return first && patchesOf(first, releases).at(-1)
+}
 const previousMinor: Target = (version, releases) =>
   releases.findLast((release) => minorOf(release) < minorOf(version))
 

@@ -18,12 +18,18 @@ export const CHECKERS = {
   stuck: 'neither the same job nor its advice leads to a run that passes',
   endless: 'a run did not end within five minutes',
   'piled-up': 'runs have left something on a host',
+  'foreign-file': 'a file of another program was deleted or overwritten',
+  'stalled-client': 'a run that only reads the cluster held up writes',
 } as const
 
 export type CheckerName = keyof typeof CHECKERS
 
 /** The checks whose failures a chain can continue after. */
-export const IGNORABLE: readonly string[] = ['dependents', 'piled-up'] satisfies CheckerName[]
+export const IGNORABLE: readonly string[] = [
+  'dependents',
+  'piled-up',
+  'stalled-client',
+] satisfies CheckerName[]
 
 /** An invariant violation, which ends the chain. Any other error comes from the campaign or its machine. */
 export class Violation extends Error {
@@ -33,4 +39,13 @@ export class Violation extends Error {
     super(`${CHECKERS[checker]}: ${evidence}`)
     this.checker = checker
   }
+}
+
+/** Throws a Violation with the first of `found`, if there is any. */
+export const assertNone = (checker: CheckerName, found: readonly string[]): void => {
+  if (found.length > 0)
+    throw new Violation(
+      checker,
+      `${found.slice(0, 5).join('; ')}${found.length > 5 ? ` (${found.length} in all)` : ''}`,
+    )
 }

@@ -96,7 +96,7 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
 
   it('keeps the points at which faults hit, and drops the faults that never triggered', () => {
     const step = { operation: 'grow', fault: 'killed', next: 'same', seed: 's' } as const
-    const record = { operation: 'grow', runs: 1, seconds: 1 } as const
+    const record = { operation: 'grow', release: '3.6.18', runs: 1, seconds: 1 } as const
     const hit = { fault: 'killed', point: 'start etcd #2' } as const
     const steps = [{ ...record, operation: 'bootstrap' } as const, record, { ...record, ...hit }]
     const given = {
@@ -105,7 +105,7 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
       atBootstrap: { fault: 'all-off' },
       steps: [step, step, step],
     } as const
-    expect(executedChain(given, { chain: '', steps })).toEqual({
+    expect(executedChain(given, { chain: '', form: 'own', steps })).toEqual({
       ...given,
       atBootstrap: {},
       steps: [

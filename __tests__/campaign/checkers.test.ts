@@ -6,6 +6,8 @@ import {
   checkWatch,
   reportsUnreadDatabase,
 } from '../../campaign/checkers.js'
+import { lostFiles } from '../../campaign/foreign-files.js'
+import { blockingCounters } from '../../campaign/looks.js'
 import { decode, encode } from '../../campaign/protobuf.js'
 import { tally, upperBound } from '../../campaign/tally.js'
 
@@ -71,29 +73,54 @@ describe('the summary of campaign results', () => {
     (failures, operations, rate) => expect(upperBound(failures, operations)).toBeCloseTo(rate, 4),
   )
 
+  const step = { release: '3.6.18', runs: 1, seconds: 5 }
+
   it('counts the version changes and the operations between stages, and lists what did not run', () => {
     const steps = [
-      { operation: 'staged', runs: 1, seconds: 5 },
-      { operation: 'setting', isPaused: true, runs: 1, seconds: 5 },
-      { operation: 'rollback', isPaused: true, runs: 1, seconds: 5 },
+      { ...step, operation: 'staged' },
+      { ...step, operation: 'setting', isPaused: true },
+      { ...step, operation: 'rollback', isPaused: true },
     ] as const
-    const text = tally([{ product: 'new', seed: '1', outcomes: [{ chain: '1-1', steps }] }])
+    const text = tally([{ product: 'new', seed: '1', outcomes: [{ chain: '1-1', form: 'own', steps }] }])
     expect(text).toContain('rollbacks and downgrades: 2. Other operations on a paused rollout: 1.')
     expect(text).toContain('Kinds of operation that did not run: renewal, identity, ')
   })
 
-  it('is separate for each product', () => {
-    const steps = [{ operation: 'grow', runs: 1, seconds: 5 }] as const
+  it('keeps counting the failures of a bundle that has been fixed since', () => {
+    const steps = [{ ...step, operation: 'grow' }] as const
     const faulty = [{ ...steps[0], fault: 'killed' }] as const
     const violation = { checker: 'watch', what: 'an event' } as const
     const text = tally([
-      { product: 'old', seed: '1', outcomes: [{ chain: '1-1', steps, violation }] },
-      { product: 'new', seed: '2', outcomes: [{ chain: '2-1', steps }] },
-      { product: 'new', seed: '3', outcomes: [{ chain: '3-1', steps: faulty }] },
+      { product: 'old', seed: '1', outcomes: [{ chain: '1-1', form: 'own', steps, violation }] },
+      { product: 'new', seed: '2', outcomes: [{ chain: '2-1', form: 'kubeasz', steps }] },
+      { product: 'new', seed: '3', outcomes: [{ chain: '3-1', form: 'own', steps: faulty }] },
     ])
-    expect(text.match(/^## .*|(?:Seeds|Operations|With a fault|Failures): [\d, ]+/gm)?.join(', ')).toBe(
-      '## old, Seeds: 1, Operations: 1, With a fault: 0, Failures: 1, ' +
-        '## new, Seeds: 2, 3, Operations: 2, With a fault: 1, Failures: 0',
+    expect(text.match(/(?:Adopted clusters|Operations|With a fault|Failures): \d+/g)?.join(', ')).toBe(
+      'Adopted clusters: 1, Operations: 3, With a fault: 1, Failures: 1',
     )
+    expect(text).toContain('- chain 1-1, step 1: an event')
+    expect(text).toContain('| old | 1 | 1 | 1 |\n| new | 2, 3 | 2 | 0 |')
   })
 })
+
+describe('the checker of foreign files', () => {
+  const lostWith = (now: Record<string, string>) =>
+    lostFiles(new Map([['/etc/etcd/ca.pem', 'a']]), new Map(Object.entries(now)))
+
+  it.each([
+    {},
+    { '/etc/etcd/ca.pem': 'b' },
+    { '/etc/other/ca.pem': 'a' },
+    { '/etc/etcd/ca.pem.replaced': 'b' },
+  ])('reports a file that was deleted or overwritten: %o', (now) =>
+    expect(lostWith(now)).toEqual(['/etc/etcd/ca.pem']),
+  )
+
+  it.each(['/etc/etcd/ca.pem', '/etc/etcd/ca.pem.replaced', '/var/lib/etcd-deploy/etcd/replaced/ca.pem'])(
+    'accepts a file that is kept as %s',
+    (path) => expect(lostWith({ [path]: 'a' })).toEqual([]),
+  )
+})
+
+it('the checker of stalled clients does not pass if a member lacks a counter', () =>
+  expect(() => blockingCounters('process_start_time_seconds 1.7e+09\n')).toThrow('did not report'))

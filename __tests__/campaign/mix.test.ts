@@ -7,7 +7,7 @@ import { OPERATION_NAMES, type OperationName, OPERATIONS } from '../../campaign/
 import { seededRandom } from '../../campaign/random.js'
 import { isVersionChange } from '../../campaign/version-changes.js'
 
-const RELEASES = ['3.5.16', '3.5.30', '3.5.33', '3.6.15', '3.7.1']
+const RELEASES = ['3.5.16', '3.5.30', '3.5.37', '3.6.18', '3.7.1', '3.7.5']
 
 const plannedState = (step: Step, before: DesiredState): DesiredState => predictState(step, before, RELEASES)
 
@@ -98,12 +98,12 @@ describe('150 operations of the default mix', () => {
     expect(all.filter(({ isLast, requested }) => isLast && isPaused(requested))).toEqual([]))
 
   it.for([
-    ['patch', '3.5.16 3.5.30, 3.5.30 3.5.33'],
-    ['staged-patch', '3.5.16 3.5.30, 3.5.30 3.5.33'],
-    ['upgrade', '3.5.16 3.6.15, 3.5.30 3.6.15, 3.5.33 3.6.15, 3.6.15 3.7.1'],
-    ['staged', '3.5.16 3.6.15, 3.5.30 3.6.15, 3.5.33 3.6.15, 3.6.15 3.7.1'],
-    ['patch-downgrade', '3.5.30 3.5.16, 3.5.33 3.5.30'],
-    ['downgrade', '3.6.15 3.5.33, 3.7.1 3.6.15'],
+    ['patch', '3.5.16 3.5.30, 3.5.30 3.5.37, 3.7.1 3.7.5'],
+    ['staged-patch', '3.5.16 3.5.30, 3.5.30 3.5.37, 3.7.1 3.7.5'],
+    ['upgrade', '3.5.16 3.6.18, 3.5.30 3.6.18, 3.5.37 3.6.18, 3.6.18 3.7.5'],
+    ['staged', '3.5.16 3.6.18, 3.5.30 3.6.18, 3.5.37 3.6.18, 3.6.18 3.7.5'],
+    ['patch-downgrade', '3.5.30 3.5.16, 3.5.37 3.5.30, 3.7.5 3.7.1'],
+    ['downgrade', '3.6.18 3.5.37, 3.7.1 3.6.18, 3.7.5 3.6.18'],
   ])('have `%s` only between these releases: %s', ([name, expected]) => {
     const paths = all
       .filter(({ operation }) => operation === name)
