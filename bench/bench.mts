@@ -12,6 +12,7 @@ import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { confirmedRegressions } from './comparisons.js'
 import { measureDataComparison } from './data-comparison.js'
 import { measureDiagnose } from './diagnose.js'
+import { measureEveryOperation } from './every-operation.js'
 import { checkComparison, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { measureLargeData } from './large-data.js'
 import { lastRelease } from './last-release.js'
@@ -22,7 +23,7 @@ import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
 import { avoidableLossesIn, writeErrorsIn } from './upgrade-figures.js'
 import { readOptions, type BenchOptions, roundsFor } from './options.js'
-import { UPGRADES, VERSION } from './versions.js'
+import { PATCHES, UPGRADES, VERSION } from './versions.js'
 
 const KEPT = join(import.meta.dirname, '../docs/performance.json')
 const LAB = process.env['BENCH_LAB'] ?? 'bench'
@@ -58,6 +59,10 @@ const main = async (): Promise<void> => {
         const setting = { lab: await labUp(LAB, 3), bundles: bundlesOf(other.dist), version: VERSION }
         return measureLargeData(setting, mb, options.largeRounds)
       }).then(console.log)
+    for (const mb of options.operationsMb)
+      await checkpoint(`every operation with ${mb} MB`, async () =>
+        measureEveryOperation(await labUp(LAB, 4, PATCHES), mb, new RegExp(options.operationTitles)),
+      ).then(console.log)
     if (!hasOperations) return
     const result = await compareOperations(options, other, load, checkpoint)
     if (!write) return

@@ -1,7 +1,12 @@
+import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { type RunResult, start } from '../lab/runner.js'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { promisify } from 'node:util'
+import { NODE } from '../lab/node-binary.js'
+import { BUNDLE, type RunResult, start } from '../lab/runner.js'
 
 /** `ours` is the bundle of this checkout, and `against` is the baseline bundle. */
 export type Bundle = 'ours' | 'against'
@@ -24,12 +29,28 @@ export const bundlesOf = (against: string | undefined): Bundles => {
     measured: against === undefined ? ['ours'] : ['ours', 'against'],
     act: async (inputs, bundle) => {
       const { pid, done } = await start(inputs, bundle === 'against' ? other : {})
-      let peakMib = 0
-      const sampling = setInterval(() => (peakMib = Math.max(peakMib, peakMibOf(pid))), 20)
-      const result = await done.finally(() => clearInterval(sampling))
+      const [result, peakMib] = await withPeakMib(pid, done)
       if (result.exitCode !== 0) throw new Error(result.log)
       return { ...result, peakMib }
     },
+  }
+}
+
+/** Runs our bundle as the CLI, without a terminal. Throws with its output if it fails. */
+export const runCli = async (inputs: Readonly<Record<string, string>>) => {
+  const { operation = 'deploy', ...others } = inputs
+  const home = await mkdtemp(join(tmpdir(), 'etcd-deploy-cli-'))
+  const variables = Object.entries(others).map(
+    ([name, value]) => [`ETCD_DEPLOY_${name.toUpperCase().replaceAll('-', '_')}`, value] as const,
+  )
+  const env = { PATH: process.env['PATH'], HOME: home, ...Object.fromEntries(variables) }
+  const began = performance.now()
+  const run = promisify(execFile)(NODE, [BUNDLE, operation], { cwd: home, env })
+  try {
+    const [, peakMib] = await withPeakMib(run.child.pid!, run)
+    return { tookMs: Math.round(performance.now() - began), peakMib }
+  } finally {
+    await rm(home, { recursive: true })
   }
 }
 
@@ -49,6 +70,13 @@ const peakMibOf = (pid: number): number => {
   } catch {
     return 0
   }
+}
+
+const withPeakMib = async <T>(pid: number, done: Promise<T>): Promise<readonly [T, number]> => {
+  let peakMib = 0
+  const sampling = setInterval(() => (peakMib = Math.max(peakMib, peakMibOf(pid))), 20)
+  const result = await done.finally(() => clearInterval(sampling))
+  return [result, peakMib]
 }
 
 /**

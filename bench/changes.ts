@@ -12,7 +12,7 @@ import type { Change, Changed } from './result.js'
  * etcd refuses membership changes until all members have been connected for 5 s (HealthInterval in
  * api/membership/cluster_opts.go).
  */
-const SETTLED_MS = 5500
+export const SETTLED_MS = 5500
 
 /** The membership changes to measure, and the lab to measure them in. */
 export interface ChangesOptions {
@@ -36,9 +36,9 @@ const CHANGED: Readonly<Record<Change, number>> = { add: FOURTH, remove: FOURTH,
 
 const UNIT = '/etc/systemd/system/etcd.service'
 const KEPT_UNIT = '/root/etcd.service'
-const RESTORE_UNIT = `[ ! -e ${KEPT_UNIT} ] || { mv ${KEPT_UNIT} ${UNIT}; systemctl daemon-reload; }`
+export const RESTORE_UNIT = `[ ! -e ${KEPT_UNIT} ] || { mv ${KEPT_UNIT} ${UNIT}; systemctl daemon-reload; }`
 
-const WIPE = 'systemctl stop etcd; rm -rf /var/lib/etcd/member'
+export const WIPE = 'systemctl stop etcd; rm -rf /var/lib/etcd/member'
 
 /**
  * Measures each change with the action and manually, alternating on the same hosts. Calls `say` for each
@@ -116,7 +116,7 @@ export const measureChanges = async (
 }
 
 /** The manual procedures, without any checks: etcdctl on the first host, systemctl on the changed host. */
-const handsOn = (
+export const handsOn = (
   floor: Floor,
   address: (host: number) => string,
 ): Readonly<Record<Change, () => Promise<void>>> => {

@@ -1,4 +1,4 @@
-/** Databases of small keys. Each is filled once, kept as a snapshot, and loaded into a cluster from there. */
+/** Gives a cluster a large database of small keys. */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -8,9 +8,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { DATABASE } from '../__tests__/e2e/support/data-faults.js'
+import { putMany } from '../__tests__/e2e/support/fill.js'
+import { memberGateway } from '../__tests__/e2e/support/member-gateway.js'
 import { encode } from '../campaign/protobuf.js'
 import { grpcStream } from '../lab/grpc.js'
 import { fetchBinaries, type Lab } from '../lab/lab.js'
+import { prepareClients } from './clients.js'
 import { pollFor } from './etcd-client.js'
 import { VERSION } from './versions.js'
 
@@ -22,6 +25,19 @@ const VALUE = 'x'.repeat(150)
 export const OLD_VALUE = 'amount-is-100'
 
 const execute = promisify(execFile)
+
+/** About the size of a Kubernetes object. Two such values fill a page. */
+const OBJECT = { value: 'x'.repeat(1900), inMb: 480 }
+const DIRECTORIES = 20
+/** Holds 5% of the keys of `fillWithKeys`. */
+export const FIRST_DIRECTORY = '/bench/0/'
+
+/** Writes `mb` megabytes of 2 KB keys through the first member. */
+export const fillWithKeys = async (lab: Lab, mb: number): Promise<void> => {
+  const { addresses, tls } = await prepareClients(lab, 1, VERSION)
+  const { ask, close } = memberGateway(addresses[0]!, tls, { timeoutMs: 60_000 })
+  await putMany(ask, mb * OBJECT.inMb, (n) => `/bench/${n % DIRECTORIES}/${n}`, OBJECT.value).finally(close)
+}
 
 /** A TxnRequest's field for one put. */
 const putField = (key: string, value: string): Buffer => encode({ 2: { 2: { 1: key, 2: value } } })
@@ -72,7 +88,10 @@ const snapshotOf = async (mb: number): Promise<string> => {
 const onMachine = (lab: Lab, host: number, path: string): string =>
   join(lab.dir, 'hosts', String(host), 'root', path)
 
-/** Replaces the data of a deployed cluster. `restore` would also verify it, which takes much longer. */
+/**
+ * Replaces the data of a deployed cluster with `mb` megabytes of 250-byte keys, from a snapshot that is filled
+ * once and kept. `restore` would also verify it, which takes much longer.
+ */
 export const loadDatabase = async (lab: Lab, hosts: readonly number[], mb: number): Promise<void> => {
   const snapshot = await snapshotOf(mb)
   const onAll = (line: string) => Promise.all(hosts.map((host) => lab.on(host, line)))

@@ -19,6 +19,10 @@ export interface BenchOptions {
   readonly diagnoseMb: readonly number[]
   /** The database sizes for `backup`, `restore` and `restore-keys`. */
   readonly largeDataMb: readonly number[]
+  /** The database sizes with which every operation is timed once. */
+  readonly operationsMb: readonly number[]
+  /** A regular expression for the titles of those operations. */
+  readonly operationTitles: string
   /** The database sizes for the data comparison, in ascending order. */
   readonly comparisonMb: readonly number[]
   readonly comparisonVersions: readonly string[]
@@ -62,7 +66,7 @@ export const readOptions = (args: readonly string[], env: Environment): BenchOpt
   const upgrades = kinds.flatMap((kind) => {
     if (kind !== 'patch' && kind !== 'minor')
       throw new Error(`BENCH_UPGRADES: "${kind}" is neither patch nor minor`)
-    const sizes = numbers('BENCH_CLIENTS_MB', long ? '0 1000' : '0')
+    const sizes = numbers('BENCH_CLIENTS_MB', long ? '0 1200' : '0')
     return sizes.map((databaseMb): UpgradeCase => ({ ...(kind === 'minor' && { minor: true }), databaseMb }))
   })
   return {
@@ -78,6 +82,8 @@ export const readOptions = (args: readonly string[], env: Environment): BenchOpt
       ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)
       : [],
     largeDataMb: isAsked('large-data') ? numbers('BENCH_DATA_MB', long ? '120 1200' : '120') : [],
+    operationsMb: env['BENCH_CASES']?.includes('operations') ? numbers('BENCH_DATA_MB', '120 1200') : [],
+    operationTitles: env['BENCH_OPERATIONS'] ?? '',
     comparisonMb:
       isAsked('comparison') && (long || env['BENCH_CASES'] !== undefined)
         ? numbers('BENCH_COMPARISON_MB', long ? '10 120 1000' : '10 120').toSorted((a, b) => a - b)

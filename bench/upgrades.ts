@@ -1,12 +1,12 @@
 /** Measures a snapshot and an upgrade of three members, while clients write, watch and hold leases. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fill } from '../__tests__/e2e/support/fill.js'
 import type { Lab } from '../lab/lab.js'
 import type { RunResult } from '../lab/runner.js'
 import type { ReportDocument } from '../src/report/json.js'
 import { type Bundle, type Bundles, expectRolled, inTurn } from './bundles.js'
 import { timed } from './cases.js'
 import { prepareClients, withClients } from './clients.js'
+import { fillWithKeys } from './databases.js'
 import { etcdctlFor, floorOf } from './floor.js'
 import type { Upgrade, UpgradeCase } from './result.js'
 import { stopsGracefully, UPGRADES, VERSION } from './versions.js'
@@ -36,7 +36,7 @@ export const measureUpgrades = async (
   const deploy = async (bundle: Bundle): Promise<void> => {
     await lab.command('reset', 'all')
     await bundles.act(await lab.inputs(HOSTS, from), bundle)
-    await fill(clients.addresses[0] ?? '', clients.tls, upgrade.databaseMb)
+    await fillWithKeys(lab, upgrade.databaseMb)
     await syncDisks()
   }
   const byHand = async (): Promise<Upgrade> => {
@@ -70,7 +70,7 @@ export const measureUpgrades = async (
 const stageAt = ({ report, endedAt, tookMs }: RunResult, at: number): string =>
   (report as ReportDocument).timings.findLast(({ from }) => endedAt - tookMs + from <= at)?.label ?? 'Start'
 
-const withBareTools = async (lab: Lab, version: string): Promise<void> => {
+export const withBareTools = async (lab: Lab, version: string): Promise<void> => {
   const floor = floorOf(lab, HOSTS.length)
   const etcdctl = etcdctlFor([lab.hosts[0]?.address ?? ''])
   await floor.on(1, `mkdir -p /var/tmp/floor && ${etcdctl} snapshot save /var/tmp/floor/snapshot.db`)

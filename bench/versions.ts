@@ -9,6 +9,9 @@ export const UPGRADES = {
   minor: [VERSION, '3.6.18'],
 } as const
 
+/** The case `operations` starts with the first, and upgrades once with the action and once with the CLI. */
+export const PATCHES = [...UPGRADES.patch, '3.5.37'] as const
+
 /**
  * Whether the release that an upgrade stops lets its requests finish. Debian's 3.5.16 cuts them off, which
  * fails a write in progress and sometimes cancels a watch.

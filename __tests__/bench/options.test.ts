@@ -12,9 +12,9 @@ it('only a long benchmark may write the published figures', () => {
 it('a long benchmark measures both kinds of upgrade with a small and a large database', () => {
   expect(readOptions(['--long'], {}).upgrades).toEqual([
     { databaseMb: 0 },
-    { databaseMb: 1000 },
+    { databaseMb: 1200 },
     { minor: true, databaseMb: 0 },
-    { minor: true, databaseMb: 1000 },
+    { minor: true, databaseMb: 1200 },
   ])
   expect(readOptions([], {}).upgrades).toEqual([{ databaseMb: 0 }])
   expect(() => readOptions([], { BENCH_UPGRADES: 'major' })).toThrow('neither patch nor minor')
@@ -27,4 +27,14 @@ it.each(Object.values(UPGRADES))('the measured change from %s to %s is an upgrad
 it('only a long benchmark restores the large database', () => {
   expect([[], ['--long']].map((args) => readOptions(args, {}).largeDataMb)).toEqual([[120], [120, 1200]])
   expect(readOptions([], { BENCH_CASES: 'restore' }).largeDataMb).toEqual([])
+})
+
+it('every operation is timed only on request, and then no other case', () => {
+  expect(readOptions(['--long'], {}).operationsMb).toEqual([])
+  expect(readOptions([], { BENCH_CASES: 'operations' })).toMatchObject({
+    operationsMb: [120, 1200],
+    cases: [],
+    changes: [],
+    largeDataMb: [],
+  })
 })
