@@ -42,9 +42,12 @@ test('a fresh deploy takes 18 round trips, besides the upload and the wait for t
   for (const delayMs of COUNTING_DELAYS_MS) {
     await blankHosts(await e2eLab())
     const { trips, until, commands } = await runThroughProxy('deploy', delayMs)
-    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(3 * 25)
+    // A disk that looks slow during the upload is measured once more, so that count depends on the machine.
+    const repeats = commands.filter((line) => line.includes('check how fast its disk is')).length - 3
+    expect(repeats).toBeOneOf([0, 1, 2, 3])
+    expect(commands.length - repeats, commands.join('\n')).toBeLessThanOrEqual(3 * 25)
     const beforeUpload = until('::group::Bootstrap the cluster')
-    const beforeStart = until('starting etcd-') - until(`${VERSION} sent`)
+    const beforeStart = until('starting etcd-') - until(`${VERSION} sent`) - Math.sign(repeats)
     fixedTrips.push(beforeUpload + beforeStart + trips - until('::group::Health of every endpoint'))
     if (fixedTrips.at(-1)! <= 18) break
   }
