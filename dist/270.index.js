@@ -23479,7 +23479,7 @@ const inspectMemberHost = async (site, files = {}) => {
 const expectedPaths = ({ layout, discovery }) => [
 	{ name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
 	...(discovery?.config?.filter(({ name }) => /^(?:data-dir|wal-dir|log-outputs)$|(?:cert|key|ca)-file$/.test(name)) ?? [{ name: 'wal-dir', value: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout) }]),
-	...(discovery?.unitFlags ?? []),
+	...(discovery?.pathFlags ?? []),
 ];
 const DISK_TIMED_OUT = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_13__/* .failedReading */ .yK)('the disk did not respond in time');
 const parseHostReadings = (text, context) => {
@@ -38908,8 +38908,8 @@ const discoverMember = async ({ desired, inputs: { explicitLayout } }, session, 
 	if (etcd && !etcd.running) {
 		const flags = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(etcd)?.knownFlags ?? [];
 		// A value with `$` has a variable that the search has not read.
-		const unitFlags = flags.filter(({ name, value }) => ['data-dir', 'wal-dir', 'log-outputs'].includes(name) && !value.includes('$'));
-		return { ...discovery, unitFlags };
+		const pathFlags = flags.filter(({ name, value }) => ['data-dir', 'wal-dir', 'log-outputs'].includes(name) && !value.includes('$'));
+		return { ...discovery, pathFlags };
 	}
 	if (desired.operation !== 'backup')
 		return discovery;
@@ -45537,4 +45537,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cbe6447f1cf832a8445d00cf5d31da8e9c1f29c38bd310f40e73375f9da94034') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4395e39ea6141f5334c7766b7d1c7485535da8c23d5d84054631b89caed5a777') throw new Error('etcd-deploy was updated during this run; run it again');

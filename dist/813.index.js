@@ -1287,4 +1287,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cbe6447f1cf832a8445d00cf5d31da8e9c1f29c38bd310f40e73375f9da94034') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4395e39ea6141f5334c7766b7d1c7485535da8c23d5d84054631b89caed5a777') throw new Error('etcd-deploy was updated during this run; run it again');

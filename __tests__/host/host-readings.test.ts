@@ -249,11 +249,11 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     const before = `printf '/dev/x %s ext4 nofail 0 0\\n' / /no-disk /other >fstab`
     const { read, stub } = await holder(context, { before })
     stub('systemctl', 'echo MainPID=0; [ "$3" = MainPID ] || echo ActiveState=failed')
-    const unitFlags = [
+    const pathFlags = [
       { name: 'data-dir', value: '/no-disk/etcd' },
       { name: 'log-outputs', value: '/var/log/etcd.log' },
     ]
-    expect((await read({ unitFlags })).service).toMatchObject(
+    expect((await read({ pathFlags })).service).toMatchObject(
       ok({ unmounted: ['/no-disk'], onlyLogFile: '/var/log/etcd.log' }),
     )
   })

@@ -50,7 +50,7 @@ it.each([
 })
 
 it("the search keeps a stopped member's log file and data directory for the health check", async () =>
-  expect((await search.discoverMember(run, session, member, stoppedEtcd('/e.log'))).unitFlags).toEqual([
+  expect((await search.discoverMember(run, session, member, stoppedEtcd('/e.log'))).pathFlags).toEqual([
     { name: 'data-dir', value: '/data/etcd' },
     { name: 'log-outputs', value: '/e.log' },
   ]))

@@ -194,7 +194,7 @@ export interface DiscoveredMember {
   /** The settings in its config file, which may be secret; absent if it has none that could be read. */
   readonly config?: readonly EtcdFlag[]
   /** The directories and log outputs with which it would start. Absent if it runs. */
-  readonly unitFlags?: readonly EtcdFlag[] | undefined
+  readonly pathFlags?: readonly EtcdFlag[] | undefined
   /** Absent if it serves no metrics that its host can read over plain HTTP. */
   readonly metricsUrl?: string
   readonly pems: MemberPems

@@ -68,7 +68,7 @@ const expectedPaths = ({ layout, discovery }: Site): readonly EtcdFlag[] => [
   ...(discovery?.config?.filter(({ name }) =>
     /^(?:data-dir|wal-dir|log-outputs)$|(?:cert|key|ca)-file$/.test(name),
   ) ?? [{ name: 'wal-dir', value: walDirFlag(layout) }]),
-  ...(discovery?.unitFlags ?? []),
+  ...(discovery?.pathFlags ?? []),
 ]
 
 export interface HostSignalContext {

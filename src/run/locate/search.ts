@@ -91,10 +91,10 @@ export const discoverMember = async (
   if (etcd && !etcd.running) {
     const flags = startSettings(etcd)?.knownFlags ?? []
     // A value with `$` has a variable that the search has not read.
-    const unitFlags = flags.filter(
+    const pathFlags = flags.filter(
       ({ name, value }) => ['data-dir', 'wal-dir', 'log-outputs'].includes(name) && !value.includes('$'),
     )
-    return { ...discovery, unitFlags }
+    return { ...discovery, pathFlags }
   }
   if (desired.operation !== 'backup') return discovery
   const toolsOrReason = await withSnapshotTool(makeSite(session, desired, discovery), discovery)
