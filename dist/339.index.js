@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4395e39ea6141f5334c7766b7d1c7485535da8c23d5d84054631b89caed5a777') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2cfb6058c245835eb33103a596e572a93d2f72748b7293228dd8fe8a751a66f3') throw new Error('etcd-deploy was updated during this run; run it again');

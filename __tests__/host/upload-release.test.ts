@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { activateRelease, type ReleaseArchive, uploadArchive } from '../../src/host/release.js'
-import { SHELLS } from './local-session.js'
+import { SHELLS, SYNC } from './local-session.js'
 import { sandbox } from './sandbox.js'
 
 // slow/host-release.test.ts uploads real releases.
@@ -34,6 +34,21 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a release archive under 
     const { site, path, release } = packed(tools)
     await expect(uploadArchive(site, { ...release, ...change })).rejects.toThrow(why)
     await expect(activateRelease(site, { ...release, ...change })).rejects.toThrow('is not there')
+    expect(readdirSync(path('bin'), { recursive: true })).toEqual(['.etcd'])
+  })
+
+  it('is synced while it is unpacked, and is not kept if that fails', async () => {
+    const { site, path, stub, release } = packed(['etcd', 'etcdctl'])
+    stub(
+      'tar',
+      `/bin/tar "$@" && timeout 10 sh -c 'until [ -e ${path('synced')} ]; do sleep 0.02; done'; true`,
+    )
+    // Like Linux, it reports a write error only once.
+    stub(
+      SYNC,
+      `case $* in */release/etcd*) touch ${path('synced')}; echo 'Input/output error' >&2; exit 1 ;; esac`,
+    )
+    await expect(uploadArchive(site, release)).rejects.toThrow('Input/output error')
     expect(readdirSync(path('bin'), { recursive: true })).toEqual(['.etcd'])
   })
 

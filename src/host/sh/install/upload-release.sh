@@ -47,10 +47,16 @@ received_size=$(stat -c %s -- "$work_dir/archive") || exit 23
 [ "$received_size" -eq "$size" ] || fail 22 "$received_size of $size bytes"
 [ "${received_digest%% *}" = "$digest" ] || fail 21 "SHA-256 is ${received_digest%% *}, expected $digest"
 
+# The binaries are synced while they grow, because a running member's WAL would wait behind one large sync.
+while sleep 0.02 && kill -0 $$ && [ -e "$work_dir/archive" ]; do
+  sync_paths "$work_dir/release"/etcd* || exit
+done </dev/null >/dev/null &
 # Archives from different builders differ only in their top-level directory. The documentation is not needed.
 # The record size matches the pipe buffer; by default GNU tar copies only 10 KiB at a time.
 TAR_OPTIONS=--record-size=65536 tar -xzf "$work_dir/archive" -C "$work_dir/release" --strip-components=1 --no-same-owner --exclude='*.md' || exit 23
 rm -f -- "$work_dir/archive"
+# A later sync would not report a write error again.
+wait $! || exit 23
 for name in etcd etcdctl; do
   [ -f "$work_dir/release/$name" ] && [ ! -L "$work_dir/release/$name" ] || fail 24 "$name"
 done
@@ -61,8 +67,6 @@ for name in etcd etcdctl etcdutl; do
   mv -- "$work_dir/release/$name" "$work_dir/new/$name" &&
     chown root:root -- "$work_dir/new/$name" && chmod 0755 -- "$work_dir/new/$name" || exit 23
 done
-# The files are synced in the background while etcd is tested.
-sync_paths "$work_dir/new"/* </dev/null >/dev/null 2>&1 &
 # Prints the architecture in an ELF header. For the wrong architecture, the shell only reports a syntax error.
 elf_architecture() { od -An -tx1 -j18 -N2 "$1" 2>/dev/null | tr -d ' \n'; }
 # The binary is tested as the user nobody, because its digest may come from the same mirror as the archive. If
