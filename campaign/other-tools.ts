@@ -33,8 +33,8 @@ const deployNewSettings = (cluster: Cluster, random: Random): Job => {
 const checkHealthWarns = async (cluster: Cluster, hosts: readonly number[]): Promise<void> => {
   const names = await Promise.all(hosts.map((host) => cluster.memberNameOn(host)))
   const { outputs } = await runJob(cluster, { operation: 'health' })
-  const findings = JSON.parse(outputs['findings'] ?? '[]') as readonly { kind: string; members: string[] }[]
-  const reported = findings.filter(({ kind }) => kind === 'boot').flatMap(({ members }) => members)
+  const findings = JSON.parse(outputs['findings'] ?? '[]') as readonly { kind: string; member: string }[]
+  const reported = findings.filter(({ kind }) => kind === 'boot').map(({ member }) => member)
   const missed = names.filter((name) => !reported.includes(name))
   if (missed.length > 0)
     throw new Violation('false-green', `health missed the drop-in of ${missed.join(', ')}`)
