@@ -27,7 +27,9 @@ for (const form of FORM_NAMES) {
       // To simulate etcdadm's joins, the lab stops all members, which is a real outage.
       const real = form === 'etcdadm' ? [...OF_BUSY_MACHINE, 'recent-outage'] : OF_BUSY_MACHINE
       expect(findings.filter(({ kind }) => !real.includes(kind))).toEqual([])
-      expect(result.warnings).toHaveLength(findings.length)
+      // One cause on several members is one warning.
+      expect(result.warnings.length > 0).toBe(findings.length > 0)
+      expect(result.warnings.length).toBeLessThanOrEqual(findings.length)
       expect(result.exitCode).toBe(findings.length === 0 ? 0 : 1)
     },
   )
