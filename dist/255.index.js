@@ -2222,7 +2222,7 @@ const waitForCluster = async (engine, except, what, soak = true) => {
 };
 const COMPARE_ATTEMPTS = 4;
 const DATABASE_FULL = /database space exceeded/;
-const requireSameData = async (engine, when, earlier) => {
+const requireSameData = async (engine, when, { earlier, justCompared = [] } = {}) => {
 	const { driver, policy } = engine;
 	enterPhase(engine, '', 'compare data');
 	let why = '';
@@ -2240,7 +2240,8 @@ const requireSameData = async (engine, when, earlier) => {
 				return 'postponed';
 			}
 			const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []));
-			const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal));
+			const isRoutine = attempt === 0 && members.every(({ name }) => justCompared.includes(name));
+			const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal, isRoutine));
 			if (compared.divergence) {
 				why = `${divergence/* DIVERGED */.TL}: ${(0,divergence/* describeDivergence */.SB)(compared.divergence)}`;
 				advice = divergence/* DIVERGED_STEP */.oJ;
@@ -2270,13 +2271,13 @@ const requireSameData = async (engine, when, earlier) => {
 	});
 };
 const compareDataThenTakeTurns = async (engine, when, takeTurn) => {
-	let comparison = await requireSameData(engine, when);
+	let comparison = await requireSameData(engine, when, { justCompared: engine.task.comparedForSnapshot });
 	await takeTurns(engine, async (turn) => {
 		const { member, unhealthy, unhealthyReasons } = turn;
 		const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`;
 		if (unhealthy.length === 0) {
 			if (comparison !== 'same')
-				comparison = await requireSameData(engine, `before ${member} was touched`, comparison);
+				comparison = await requireSameData(engine, `before ${member} was touched`, { earlier: comparison });
 		}
 		else if (comparison === 'same')
 			engine.driver.say(orderNote);
@@ -6363,14 +6364,14 @@ const sshDriver = ({ members, down = [], atOldAddresses = [], sites, requestMs, 
 		now: () => performance.now(),
 		sleep: (ms, wake) => (0,promises_.setTimeout)(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
 		observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
-		compareData: async (serving, signal) => {
+		compareData: async (serving, signal, isRoutine) => {
 			if (serving.length < 2)
 				return { matching: serving.map(({ name }) => name) };
 			const voters = serving.map(({ name, status }) => ({
 				...(0,observe_data/* dataSourceOn */.ZO)(siteOf(name), memberOf(name)),
 				status,
 			}));
-			return (0,observe_data/* compareAllKeys */.Dq)(voters, { signal });
+			return isRoutine ? (0,abort/* untilAborted */.Eu)((0,observe_data/* checkData */.TG)(voters), signal) : (0,observe_data/* compareAllKeys */.Dq)(voters, { signal });
 		},
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
 		startRollbackTimer: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
@@ -9822,6 +9823,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		};
 	});
 	const stillAtOldAddresses = (members) => members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress);
+	let comparedForSnapshot = [];
 	const earlyProbe = preparationProbe(async () => {
 		const { members } = desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
@@ -9855,11 +9857,15 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 				turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
 			};
 			const narrowedRun = (0,run_run/* withDesired */.Be)(run, { ...desired, members });
-			return runEngineOverSsh(narrowedRun, engineHosts, task, engine, rules);
+			const fullTask = { ...task, comparedForSnapshot };
+			// This engine may restart members, so a later one compares all keys again.
+			comparedForSnapshot = [];
+			return runEngineOverSsh(narrowedRun, engineHosts, fullTask, engine, rules);
 		},
 		record: {
 			snapshot: (taken) => {
 				progress.snapshot = taken;
+				comparedForSnapshot = [taken.member, ...taken.comparedWith];
 			},
 			rollout: (result) => {
 				progress.roll = result;
@@ -13521,4 +13527,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2cfb6058c245835eb33103a596e572a93d2f72748b7293228dd8fe8a751a66f3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '185375fc9a63de1861a055d36cfaddc1669dbf592293283171ea35a2b4b9e3ba') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1025,6 +1025,7 @@ WT: function() { return /* binding */ rangesStartingAt; },
 X6: function() { return /* binding */ BYTES_PER_SAMPLE; },
 hs: function() { return /* binding */ splitRanges; },
 wf: function() { return /* binding */ fitsOneRange; },
+xX: function() { return /* binding */ joinRanges; },
 yj: function() { return /* binding */ MAX_KEYS_IN_RANGE; }
 });
 var _keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
@@ -1046,6 +1047,7 @@ const rangesStartingAt = (bounds) => {
 	const starts = [...new Set([_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.from, ...bounds])];
 	return starts.map((from, index) => ({ from, to: starts[index + 1] ?? _keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.to }));
 };
+const joinRanges = (ranges, count) => ranges.flatMap(({ from }, index) => index % count === 0 ? { from, to: ranges.slice(index, index + count).at(-1).to } : []);
 const splitRanges = (ranges, cheap) => ranges.flatMap(({ from, to }) => {
 	const inside = cheap
 		.map((range) => range.from)
@@ -22669,6 +22671,7 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 var group_by = __webpack_require__(47891);
+var keys_ranges = __webpack_require__(65549);
 var answers = __webpack_require__(51286);
 var divergence = __webpack_require__(78663);
 var etcdctl = __webpack_require__(50322);
@@ -22716,7 +22719,9 @@ var query = __webpack_require__(79096);
 
 
 
+
 const PAGE_KEYS = 10_000;
+const RANGES_PER_REQUEST = 4;
 const PAGE_TIMEOUT_MS = 25_000;
 const WATCH_TIMEOUT_MS = 3000;
 const TRIES = 3;
@@ -22812,7 +22817,7 @@ const resultOf = ({ sides, failures, differedAt, revision }, keys) => {
 const comparePages = async (readers, ranges, options) => {
 	const comparison = { ...options, sides: [readers], failures: [] };
 	let keys = 0;
-	for (const { from: start, to } of ranges) {
+	for (const { from: start, to } of (0,keys_ranges/* joinRanges */.xX)(ranges, RANGES_PER_REQUEST)) {
 		for (let from = start; from !== undefined;) {
 			const answers = await readPageFromAll(comparison, { from, to });
 			recordAnswers(comparison, answers, comparison.revision);
@@ -45537,4 +45542,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2cfb6058c245835eb33103a596e572a93d2f72748b7293228dd8fe8a751a66f3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '185375fc9a63de1861a055d36cfaddc1669dbf592293283171ea35a2b4b9e3ba') throw new Error('etcd-deploy was updated during this run; run it again');

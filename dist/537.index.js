@@ -725,4 +725,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2cfb6058c245835eb33103a596e572a93d2f72748b7293228dd8fe8a751a66f3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '185375fc9a63de1861a055d36cfaddc1669dbf592293283171ea35a2b4b9e3ba') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -260,3 +260,21 @@ describe('a change that a killed run left unconfirmed', () => {
     expect(events).toEqual([])
   })
 })
+
+it.each([
+  [['etcd-1', 'etcd-2', 'etcd-3'], 0, ['routine', 'all keys']],
+  [['etcd-1', 'etcd-2', 'etcd-3'], 1, ['routine', 'all keys', 'all keys']],
+  [['etcd-1', 'etcd-2'], 0, ['all keys', 'all keys']],
+])(
+  'after a snapshot has compared %j, and %i failures, a rollout compares: %j',
+  async (compared, failures, expected) => {
+    const { start, driver } = operationOn('roll')
+    const extents: string[] = []
+    const compareData: ClusterDriver['compareData'] = (members, signal, isRoutine) =>
+      extents.push(isRoutine ? 'routine' : 'all keys') <= failures
+        ? rejecting('no answer')()
+        : driver.compareData(members, signal)
+    await start({ driver: { compareData }, task: { comparedForSnapshot: compared } })
+    expect(extents).toEqual(expected)
+  },
+)

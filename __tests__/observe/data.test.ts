@@ -134,12 +134,12 @@ describe("a routine check of the members' data", () => {
 
 describe('the comparison of all keys', () => {
   it('reads a large database in closed ranges that cover every key once', async () => {
-    const members = three(40, LARGE)
-    expect(await compareAll(members)).toEqual({ matching: ALL, keys: 40 })
+    const members = three(160, LARGE)
+    expect(await compareAll(members)).toEqual({ matching: ALL, keys: 160 })
     expect(members[0].requests).toEqual([
-      'get ~..key000015 at 41',
-      'get key000015..key000031 at 41',
-      'get key000031..~ at 41',
+      'get ~..key000063 at 161',
+      'get key000063..key000127 at 161',
+      'get key000127..~ at 161',
     ])
   })
 
@@ -151,22 +151,22 @@ describe('the comparison of all keys', () => {
   })
 
   it('finds no majority if two members are damaged in different ranges', async () => {
-    const members = three(40, LARGE)
+    const members = three(160, LARGE)
     members[0].history[1] = ['key000001', 'other']
-    members[1].history[39] = ['key000039', 'other']
+    members[1].history[159] = ['key000159', 'other']
     const { divergence } = await compareAll(members)
     expect(divergence?.sides.map((side) => side.members)).toEqual([['a'], ['b'], ['c']])
   })
 
   it('continues at a newer revision after a compaction, and still finds a difference', async () => {
-    const members = three(40, LARGE)
-    members[2].history[39] = ['key000039', 'other']
+    const members = three(160, LARGE)
+    members[2].history[159] = ['key000159', 'other']
     members[0].onRead = (request) => {
-      if (request !== 'get key000015..key000031 at 41') return
+      if (request !== 'get key000063..key000127 at 161') return
       for (const member of members) member.compacted = member.history.push(['busy', 'value']) + 1
     }
     expect(textOf(await compareAll(members))).toBe(
-      'a and b have one version of the keys at revision 42, c has another',
+      'a and b have one version of the keys at revision 162, c has another',
     )
   })
 
@@ -183,11 +183,11 @@ describe('the comparison of all keys', () => {
   })
 
   it('leaves out a member that keeps failing, and reports it', async () => {
-    const members = three(40, LARGE)
+    const members = three(160, LARGE)
     failing(members[1], 'lost', 'lost', 'lost')
     expect(await compareAll(members)).toEqual({
       matching: ['a', 'c'],
-      keys: 40,
+      keys: 160,
       unread: 'b: lost',
       isUnexpected: true,
     })
@@ -196,7 +196,7 @@ describe('the comparison of all keys', () => {
 
   it("needs one member's sample, and reads no key of a large database without any", async () => {
     const unreadable = { sample: () => Promise.reject(new Error('the file is gone')) }
-    const [a, b] = three(40, LARGE)
+    const [a, b] = three(160, LARGE)
     expect(
       await compareAll([
         { ...a, ...unreadable },
@@ -207,11 +207,11 @@ describe('the comparison of all keys', () => {
       isUnexpected: true,
     })
     expect(a.requests).toEqual([])
-    expect(await compareAll([{ ...a, ...unreadable }, b])).toMatchObject({ keys: 40 })
+    expect(await compareAll([{ ...a, ...unreadable }, b])).toMatchObject({ keys: 160 })
   })
 
   it('stops at a cancel', async () => {
-    const [members, controller] = [three(40, LARGE), new AbortController()]
+    const [members, controller] = [three(160, LARGE), new AbortController()]
     members[0].onRead = () => controller.abort(new Error('canceled'))
     await expect(compareAllKeys(members, { signal: controller.signal })).rejects.toThrow('canceled')
     expect(members[0].requests).toHaveLength(1)

@@ -36,7 +36,7 @@ import { siteDataDir, type Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { readMemberHistory } from '../host/start-history.js'
 import { syncDatabase } from '../host/sync-database.js'
-import { compareAllKeys, dataSourceOn } from '../observe/data.js'
+import { checkData, compareAllKeys, dataSourceOn } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeepAliveClient } from '../observe/metrics-client.js'
 import { fetchAndObserveRaft } from '../observe/raft-members.js'
@@ -297,13 +297,13 @@ export const sshDriver = ({
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
     observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
-    compareData: async (serving, signal) => {
+    compareData: async (serving, signal, isRoutine) => {
       if (serving.length < 2) return { matching: serving.map(({ name }) => name) }
       const voters = serving.map(({ name, status }) => ({
         ...dataSourceOn(siteOf(name), memberOf(name)),
         status,
       }))
-      return compareAllKeys(voters, { signal })
+      return isRoutine ? untilAborted(checkData(voters), signal) : compareAllKeys(voters, { signal })
     },
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),

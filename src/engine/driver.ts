@@ -131,10 +131,14 @@ export interface ClusterDriver {
    * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
   observe(queryHosts?: readonly string[]): Promise<ClusterView>
-  /** Compares every key of the members. Rejects soon after `signal` is aborted. */
+  /**
+   * Compares every key of the members, or with `isRoutine` only as much as a health check does. Rejects soon
+   * after `signal` is aborted.
+   */
   compareData(
     members: readonly { readonly name: string; readonly status: StatusEntry }[],
     signal: AbortSignal,
+    isRoutine?: boolean,
   ): Promise<DataCompared>
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
   moveLeader(from: string, to: Successor): Promise<void>
@@ -308,6 +312,8 @@ export interface RolloutTask {
   readonly ignoredMemberIds?: readonly string[]
   /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
   readonly rolledBack?: readonly string[]
+  /** The members whose keys were all found equal for a snapshot right before this task. */
+  readonly comparedForSnapshot?: readonly string[]
   /** The cluster ID; empty if the cluster had no quorum when the plan was made. */
   readonly clusterId: string
   /** Members whose database is so near its quota that etcd-deploy must not write any key. */

@@ -111,15 +111,21 @@ const DATABASE_FULL = /database space exceeded/
 
 type Comparison = 'same' | 'postponed' | 'too full'
 
+interface ComparisonHistory {
+  readonly earlier?: Exclude<Comparison, 'same'>
+  readonly justCompared?: readonly string[] | undefined
+}
+
 /**
  * Compares all keys of all members, with retries, and throws RolloutFailure unless they match. Skips that if
  * the database is too full to be read. Postpones it if a member is unhealthy and the remaining changes may
- * still repair it, unless this call makes up for an `earlier` one.
+ * still repair it, unless this call makes up for an `earlier` one. If all members were `justCompared`, the
+ * first attempt only checks that none has skipped a write since.
  */
 export const requireSameData = async (
   engine: EngineState,
   when: string,
-  earlier?: Exclude<Comparison, 'same'>,
+  { earlier, justCompared = [] }: ComparisonHistory = {},
 ): Promise<Comparison> => {
   const { driver, policy } = engine
   enterPhase(engine, '', 'compare data')
@@ -136,7 +142,10 @@ export const requireSameData = async (
         return 'postponed'
       }
       const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []))
-      const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal))
+      const isRoutine = attempt === 0 && members.every(({ name }) => justCompared.includes(name))
+      const compared = await callKeepingCachedView(engine, () =>
+        driver.compareData(members, engine.signal, isRoutine),
+      )
       if (compared.divergence) {
         why = `${DIVERGED}: ${describeDivergence(compared.divergence)}`
         advice = DIVERGED_STEP
@@ -172,13 +181,13 @@ export const compareDataThenTakeTurns = async (
   when: string,
   takeTurn: (turn: Turn) => Promise<void>,
 ): Promise<void> => {
-  let comparison = await requireSameData(engine, when)
+  let comparison = await requireSameData(engine, when, { justCompared: engine.task.comparedForSnapshot })
   await takeTurns(engine, async (turn) => {
     const { member, unhealthy, unhealthyReasons } = turn
     const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`
     if (unhealthy.length === 0) {
       if (comparison !== 'same')
-        comparison = await requireSameData(engine, `before ${member} was touched`, comparison)
+        comparison = await requireSameData(engine, `before ${member} was touched`, { earlier: comparison })
     } else if (comparison === 'same') engine.driver.say(orderNote)
     else
       engine.listener.checkSkipped?.(

@@ -5,6 +5,7 @@
  */
 import { groupBy } from '../cluster/group-by.js'
 import type { KeyRange } from '../cluster/keys/keys.js'
+import { joinRanges } from '../cluster/keys/ranges.js'
 import { type Answer, authenticationRefusal } from '../cluster/status/answers.js'
 import {
   type DataCompared,
@@ -41,6 +42,11 @@ export interface PageOptions {
 
 /** etcd reads this many in tens of milliseconds. A compaction, and the writes behind it, wait that long. */
 const PAGE_KEYS = 10_000
+/**
+ * Each request starts etcdctl, which costs as much as reading a range. Together, this many still stay below
+ * `ONE_RANGE_BYTES`.
+ */
+const RANGES_PER_REQUEST = 4
 const PAGE_TIMEOUT_MS = 25_000
 const WATCH_TIMEOUT_MS = 3000
 const TRIES = 3
@@ -182,8 +188,9 @@ const resultOf = ({ sides, failures, differedAt, revision }: Comparison, keys?: 
 }
 
 /**
- * Compares all keys of `ranges` among two or more members. After a difference, it continues among the members
- * that agree, so that each side of a divergence is known to be the same throughout. Rejects only if aborted.
+ * Compares all keys of `ranges`, which have no gaps, among two or more members. After a difference, it continues
+ * among the members that agree, so that each side of a divergence is known to be the same throughout. Rejects
+ * only if aborted.
  */
 export const comparePages = async (
   readers: readonly KeyReader[],
@@ -192,7 +199,7 @@ export const comparePages = async (
 ): Promise<DataCompared> => {
   const comparison: Comparison = { ...options, sides: [readers], failures: [] }
   let keys = 0
-  for (const { from: start, to } of ranges) {
+  for (const { from: start, to } of joinRanges(ranges, RANGES_PER_REQUEST)) {
     for (let from: string | undefined = start; from !== undefined;) {
       const answers = await readPageFromAll(comparison, { from, to })
       recordAnswers(comparison, answers, comparison.revision)

@@ -38,6 +38,12 @@ export const rangesStartingAt = (bounds: readonly Bytes[]): readonly KeyRange[] 
   return starts.map((from, index) => ({ from, to: starts[index + 1] ?? ALL_KEYS.to }))
 }
 
+/** Joins each `count` neighbors of ranges that have no gaps between them. */
+export const joinRanges = (ranges: readonly KeyRange[], count: number): readonly KeyRange[] =>
+  ranges.flatMap(({ from }, index) =>
+    index % count === 0 ? { from, to: ranges.slice(index, index + count).at(-1)!.to } : [],
+  )
+
 /** Splits sorted ranges wherever one of the sorted `cheap` ranges begins. */
 export const splitRanges = (ranges: readonly KeyRange[], cheap: readonly KeyRange[]): readonly KeyRange[] =>
   ranges.flatMap(({ from, to }) => {

@@ -332,6 +332,7 @@ export const createApplyContext = (
   })
   const stillAtOldAddresses = (members: readonly Member[]): readonly Member[] =>
     members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress)
+  let comparedForSnapshot: readonly string[] = []
   const earlyProbe = preparationProbe(async () => {
     const { members } = desired
     const joining = membersIn(plan.stages, 'join')
@@ -365,11 +366,15 @@ export const createApplyContext = (
         turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
       }
       const narrowedRun = withDesired(run, { ...desired, members })
-      return runEngineOverSsh(narrowedRun, engineHosts, task, engine, rules)
+      const fullTask = { ...task, comparedForSnapshot }
+      // This engine may restart members, so a later one compares all keys again.
+      comparedForSnapshot = []
+      return runEngineOverSsh(narrowedRun, engineHosts, fullTask, engine, rules)
     },
     record: {
       snapshot: (taken) => {
         progress.snapshot = taken
+        comparedForSnapshot = [taken.member, ...taken.comparedWith]
       },
       rollout: (result) => {
         progress.roll = result
