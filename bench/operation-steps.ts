@@ -67,6 +67,14 @@ const rollingSteps = (lab: Lab): readonly Step[] => {
       await floor.health()
     }
   }
+  // `defrag` skips a database without unused space, whatever the threshold.
+  const leaveUnusedSpace = async (): Promise<void> => {
+    await etcdctl('put unused "$(printf %0100000d 0)"')
+    const revision = /"Revision" : (\d+)/.exec(await etcdctl('del unused -w fields'))![1]!
+    await etcdctl(`compact --physical ${revision}`)
+    // etcd frees the pages in later commits.
+    await sleep(1000)
+  }
   const steps: readonly Step[] = [
     {
       title: 'upgrade',
@@ -83,6 +91,7 @@ const rollingSteps = (lab: Lab): readonly Step[] => {
     { title: 'reboot', inputs: () => ({ operation: 'reboot', 'reboot-when': 'always' }), bare: reboot },
     {
       title: 'defrag',
+      before: leaveUnusedSpace,
       inputs: () => ({ operation: 'defrag', 'defrag-threshold': '0% 0MiB' }),
       bare: () => etcdctl('defrag'),
     },
