@@ -28,6 +28,9 @@ export type Shard = (typeof SHARDS)[number]
 /** The shards that parse diagrams. script/test installs mermaid only for these. */
 export const MERMAID_SHARDS: readonly Shard[] = ['roll', 'slow']
 
+/** These shards allow no warning, and a second lab makes the disk slow enough to cause one. */
+export const SERIAL_SHARDS: readonly Shard[] = ['defaults']
+
 export const shardDirectory = (shard: Shard): string =>
   shard === 'slow' ? '__tests__/slow/' : `__tests__/e2e/${shard}/`
 

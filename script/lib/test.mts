@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Results } from '../../__tests__/results-reporter.js'
 import { whyNoHosts } from '../../lab/lab.js'
-import { shardDirectory, MERMAID_SHARDS, type Shard, SHARDS, shardsFor } from './shards.js'
+import { shardDirectory, MERMAID_SHARDS, SERIAL_SHARDS, type Shard, SHARDS, shardsFor } from './shards.js'
 import { NOTHING, type Part, summaryOf } from './summary.js'
 
 const USAGE = `usage: script/test [--unit [FILE...] | --full [SHARD...] | --changed [REV] | --long [SHARD...]] [--strict] [--list] [--record]
@@ -152,7 +152,10 @@ const runShards = (machine: Machine, shards: readonly Shard[]): void => {
     run('installing gitlab-ci-local', ['script/setup', 'gitlab'])
   for (const shard of shards) {
     if (shard === 'slow') withoutHosts(machine, shard, 'slow', 'bash')
-    else withHosts(machine, shard, 'script/as-root', ...VITEST, '--project=e2e', shardDirectory(shard))
+    else {
+      const options = ['--project=e2e', ...(SERIAL_SHARDS.includes(shard) ? ['--no-file-parallelism'] : [])]
+      withHosts(machine, shard, 'script/as-root', ...VITEST, ...options, shardDirectory(shard))
+    }
   }
 }
 
