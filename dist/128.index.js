@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '185375fc9a63de1861a055d36cfaddc1669dbf592293283171ea35a2b4b9e3ba') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0a5073c0b661e6e5ba85904e10ec6c157e6ace9f7bc03b9d4eb185ec62e059d0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3303,7 +3303,7 @@ const prepareHosts = async (items, context) => {
 	};
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, prepareHost, signal);
 	// Virtual machines can share a disk, so the upload to one host can slow down the others too.
-	await reportDisks(context, [...diskChecks.values()]);
+	await reportDisks(context, hosts.flatMap((host) => diskChecks.get(host) ?? []));
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
 };
 const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.fileProvider.certificateFor(host.member), {
@@ -13527,4 +13527,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '185375fc9a63de1861a055d36cfaddc1669dbf592293283171ea35a2b4b9e3ba') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0a5073c0b661e6e5ba85904e10ec6c157e6ace9f7bc03b9d4eb185ec62e059d0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -198,7 +198,10 @@ export const prepareHosts = async (
   }
   await onAllHosts(hosts, NOTHING_STARTED, prepareHost, signal)
   // Virtual machines can share a disk, so the upload to one host can slow down the others too.
-  await reportDisks(context, [...diskChecks.values()])
+  await reportDisks(
+    context,
+    hosts.flatMap((host) => diskChecks.get(host) ?? []),
+  )
   await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 
