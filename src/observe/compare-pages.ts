@@ -188,9 +188,9 @@ const resultOf = ({ sides, failures, differedAt, revision }: Comparison, keys?: 
 }
 
 /**
- * Compares all keys of `ranges`, which have no gaps, among two or more members. After a difference, it continues
- * among the members that agree, so that each side of a divergence is known to be the same throughout. Rejects
- * only if aborted.
+ * Compares all keys of `ranges`, which have no gaps, among two or more members. After a difference, it
+ * continues among the members that agree, so that each side of a divergence is known to be the same
+ * throughout. Rejects only if aborted.
  */
 export const comparePages = async (
   readers: readonly KeyReader[],
