@@ -5,6 +5,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'yaml'
+import type { RunResult } from '../lab/runner.js'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Activity } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { prefixRange, type Connection, connectionTo, headerOf } from './etcd.js'
@@ -99,6 +100,21 @@ export const checkQuorum = (
 export const reportsUnreadDatabase = ({ report }: { readonly report: unknown }): boolean => {
   const { diagnosis } = report as { diagnosis: { database?: unknown; unchecked: readonly string[] } }
   return !diagnosis.database && diagnosis.unchecked.some((what) => what.startsWith('what fills the database'))
+}
+
+/** A check that fails before it asks the members stalls no client, and would pass for that reason. */
+export const checkEveryMemberAnswered = (
+  operation: string,
+  { report, outputs }: Pick<RunResult, 'report' | 'outputs'>,
+  members: number,
+): void => {
+  const { verdict } = (report ?? {}) as { verdict?: { endpoints: readonly { memberId: string }[] } | null }
+  const answered = verdict?.endpoints.filter(({ memberId }) => memberId !== '').length ?? 0
+  if (answered !== members)
+    throw new Violation(
+      'stuck',
+      `${operation} reached ${answered} of ${members} members: ${outputs['failure']}`,
+    )
 }
 
 /** Checks that a diagnosis read a database, and found the keys that always exist. */

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { type RunResult, start, type StartedRun, type StartOptions } from '../lab/runner.js'
+import { type RunResult, shownLog, start, type StartedRun, type StartOptions } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
 import { Violation } from './violations.js'
 import {
@@ -73,9 +73,8 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
   const limit = setTimeout(() => started.signal('SIGKILL'), LONGEST_RUN_MS)
   const done = started.done.then(async (result) => {
     clearTimeout(limit)
-    const log = result.log.split('\n').filter((line) => !line.startsWith('::add-mask::'))
     const end = `exit ${result.exitCode ?? result.signal}`
-    await writeFile(file, [JSON.stringify(Object.fromEntries(shown)), ...log, end, ''].join('\n'))
+    await writeFile(file, [JSON.stringify(Object.fromEntries(shown)), shownLog(result), end, ''].join('\n'))
     if (result.exitCode === 0 && job.mustFail) throw new Violation('false-green', job.operation)
     if (result.tookMs >= LONGEST_RUN_MS)
       throw new Violation(

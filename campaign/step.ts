@@ -3,7 +3,6 @@ import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type FaultInjection, runJobWithFault, type FaultName, FAULTS } from './faults.js'
 import { acceptChanges, recordForeignFiles } from './foreign-files.js'
-import { isLook, watchLook } from './looks.js'
 import { Violation } from './violations.js'
 import { eventually, mirroredReleases, reinstall, removeUnusedTlsFiles, startDependent } from './hosts.js'
 import {
@@ -17,10 +16,11 @@ import {
   runJob,
   WITHOUT_PLAN,
 } from './jobs.js'
-import { waitUntilServing, checkStep } from './checkers.js'
+import { checkEveryMemberAnswered, checkStep, waitUntilServing } from './checkers.js'
 import { applicableOperation, fits } from './mix.js'
 import { checkStage, readStatus } from './paused-rollout.js'
 import { type Operation, type OperationName, OPERATIONS } from './operations.js'
+import { isReadOnly, runBesideWriters } from './read-only-runs.js'
 import { type Random, seededRandom } from './random.js'
 import {
   rollBackTo,
@@ -177,17 +177,19 @@ const runInterruptedJob = async (cluster: Cluster, context: StepContext, first: 
 
 const runWithoutFault = (cluster: Cluster, job: Job, earlier: DesiredState): Promise<void> => {
   const run = () => runUntilDone(cluster, job, { isDisrupted: false, earlier })
-  return isLook(job.operation) && !job.mustFail ? watchLook(cluster, job.operation, run) : run()
+  return isReadOnly(job.operation) && !job.mustFail ? runBesideWriters(cluster, job.operation, run) : run()
 }
 
 /**
  * Runs a plan and one of the scheduled checks beside writers, and returns the plan's outputs. The check may
- * fail, because it reports what the step's fault has left in the journals.
+ * fail, because it reports what the step's fault has left in the journals, but it must reach every member.
  */
-const lookAtCluster = async (cluster: Cluster, random: Random): Promise<Texts> => {
-  const look = (operation: string) => watchLook(cluster, operation, () => runJob(cluster, { operation }))
-  const { outputs } = await look('plan')
-  await look(random.pick('look', ['health', 'health', 'status', 'diagnose']))
+const planAndCheck = async (cluster: Cluster, random: Random): Promise<Texts> => {
+  const run = (operation: string) =>
+    runBesideWriters(cluster, operation, () => runJob(cluster, { operation }))
+  const { outputs } = await run('plan')
+  const check = random.pick('check', ['health', 'health', 'status', 'diagnose'])
+  checkEveryMemberAnswered(check, await run(check), cluster.desired.members.length)
   return outputs
 }
 
@@ -239,7 +241,7 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   if (!isDone || cluster.hasAdvisedSans) await runUntilDone(cluster, DEPLOY, { isDisrupted })
   cluster.hasAdvisedSans = false
   await waitUntilServing(cluster)
-  const outputs = await lookAtCluster(cluster, random)
+  const outputs = await planAndCheck(cluster, random)
   if (outputs['plan-kind'] !== 'none')
     throw new Violation('job-done', outputs['failure'] || `the next plan is: ${outputs['plan-summary']}`)
 

@@ -28,6 +28,9 @@ export interface RunResult {
   readonly post: { readonly exitCode: number | null; readonly log: string }
 }
 
+/** Returns the log as a runner shows it, without the add-mask commands. */
+export const shownLog = ({ log }: Pick<RunResult, 'log'>): string => log.replace(/^::add-mask::.*\n/gm, '')
+
 export interface StartedRun {
   readonly pid: number
   /** Everything written so far. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
+  checkEveryMemberAnswered,
   historiesByCluster,
   checkRevisionOrder,
   checkQuorum,
@@ -7,7 +8,7 @@ import {
   reportsUnreadDatabase,
 } from '../../campaign/checkers.js'
 import { lostFiles } from '../../campaign/foreign-files.js'
-import { blockingCounters } from '../../campaign/looks.js'
+import { blockingCounters } from '../../campaign/read-only-runs.js'
 import { decode, encode } from '../../campaign/protobuf.js'
 import { tally, upperBound } from '../../campaign/tally.js'
 
@@ -17,6 +18,14 @@ it('the revision checker requires increasing revisions, and allows gaps', () => 
   checkRevisionOrder('revision', at(1n, 2n, 1_000_000_002n))
   for (const all of [at(1n, 3n, 2n), at(1n, 1n)])
     expect(() => checkRevisionOrder('revision', all)).toThrow('not above')
+})
+
+it('a scheduled check must report an answer from every member', () => {
+  const check = (report: unknown) => () => checkEveryMemberAnswered('health', { report, outputs: {} }, 2)
+  const withIds = (...ids: string[]) => ({ verdict: { endpoints: ids.map((memberId) => ({ memberId })) } })
+  expect(check(withIds('a', 'b'))).not.toThrow()
+  expect(check(withIds('a', ''))).toThrow('health reached 1 of 2 members')
+  for (const report of [undefined, { verdict: null }]) expect(check(report)).toThrow('reached 0 of 2')
 })
 
 it('the watch checker requires each event exactly once', async () => {

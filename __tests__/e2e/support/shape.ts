@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
+import { run, type RunResult, shownLog, type StartOptions } from '../../../lab/runner.js'
 import { resetHosts } from './lab.js'
 import { type DeployPaths, hostState } from './host-state.js'
+
+export { shownLog }
 
 /** Creates a tool cache directory, so that only the first run of a test file downloads an archive. */
 export const makeToolCache = async (): Promise<{
@@ -18,9 +20,6 @@ export const makeToolCache = async (): Promise<{
     remove: () => rm(dir, { recursive: true, force: true }),
   }
 }
-
-/** Returns the log as a runner shows it, without the add-mask commands. */
-export const shownLog = ({ log }: RunResult): string => log.replace(/^::add-mask::.*\n/gm, '')
 
 /** Checks that a run succeeded, and shows its log if it did not. */
 export const succeeded = (result: RunResult): RunResult => {

@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.js'
 import { metricsAt } from './etcd.js'
 import { assertNone } from './violations.js'
 
-export const isLook = (operation: string): boolean =>
+export const isReadOnly = (operation: string): boolean =>
   /^(?:plan|health$|status$|diagnose$|snapshots$|backup$)/.test(operation)
 
 /** A member applies no write during any of these, however short they are with the campaign's few keys. */
@@ -36,33 +36,37 @@ const readCounters = async (cluster: Cluster): Promise<readonly string[]> => {
   return (await Promise.all(lines)).flat()
 }
 
-/** Writes through each member while `look` runs. Returns the writes that failed or took too long. */
-const stallsDuring = async (cluster: Cluster, look: () => Promise<unknown>): Promise<readonly string[]> => {
+/** Writes through each member while `run` runs. Returns the writes that failed or took too long. */
+const stallsDuring = async (cluster: Cluster, run: () => Promise<unknown>): Promise<readonly string[]> => {
   const stalls: string[] = []
   let isRunning = true
   const writers = cluster.desired.members.map((host) =>
     cluster.withMember(host, async (member) => {
       while (isRunning) {
         await member
-          .call('KV/Put', { 1: `look/${host}` }, LONGEST_WRITE_MS)
+          .call('KV/Put', { 1: `read-only/${host}` }, LONGEST_WRITE_MS)
           .catch((error: unknown) => stalls.push(`a write through host ${host}: ${String(error)}`))
         await sleep(WRITE_EVERY_MS)
       }
     }),
   )
-  await look().finally(() => {
+  await run().finally(() => {
     isRunning = false
     return Promise.all(writers)
   })
   return stalls
 }
 
-/** Runs `look` on a cluster whose members all serve, and returns its result. Throws a Violation. */
-export const watchLook = async <T>(cluster: Cluster, name: string, look: () => Promise<T>): Promise<T> => {
-  if (cluster.context.ignored.includes('stalled-client')) return look()
+/** Runs `run` on a cluster whose members all serve, and returns its result. Throws a Violation. */
+export const runBesideWriters = async <T>(
+  cluster: Cluster,
+  name: string,
+  run: () => Promise<T>,
+): Promise<T> => {
+  if (cluster.context.ignored.includes('stalled-client')) return run()
   const before = await readCounters(cluster)
   let result: T
-  const watch = () => stallsDuring(cluster, async () => (result = await look()))
+  const watch = () => stallsDuring(cluster, async () => (result = await run()))
   // All hosts share this machine's cores, so a slow write counts only if the same run causes another.
   const stalls = (await watch()).length > 0 ? await watch() : []
   const blocked = (await readCounters(cluster)).filter((line) => !before.includes(line))
