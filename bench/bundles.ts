@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { NODE } from '../lab/node-binary.js'
-import { BUNDLE, type RunResult, start } from '../lab/runner.js'
+import { BUNDLE, type RunResult, shownLog, start } from '../lab/runner.js'
 
 /** `ours` is the bundle of this checkout, and `against` is the baseline bundle. */
 export type Bundle = 'ours' | 'against'
@@ -30,7 +30,7 @@ export const bundlesOf = (against: string | undefined): Bundles => {
     act: async (inputs, bundle) => {
       const { pid, done } = await start(inputs, bundle === 'against' ? other : {})
       const [result, peakMib] = await withPeakMib(pid, done)
-      if (result.exitCode !== 0) throw new Error(result.log)
+      if (result.exitCode !== 0) throw new Error(shownLog(result))
       return { ...result, peakMib }
     },
   }
@@ -45,10 +45,15 @@ export const runCli = async (inputs: Readonly<Record<string, string>>) => {
   )
   const env = { PATH: process.env['PATH'], HOME: home, ...Object.fromEntries(variables) }
   const began = performance.now()
-  const run = promisify(execFile)(NODE, [BUNDLE, operation], { cwd: home, env })
+  const run = promisify(execFile)(NODE, [BUNDLE, operation, '--json'], {
+    cwd: home,
+    env,
+    maxBuffer: Infinity,
+  })
   try {
-    const [, peakMib] = await withPeakMib(run.child.pid!, run)
-    return { tookMs: Math.round(performance.now() - began), peakMib }
+    const [{ stdout, stderr }, peakMib] = await withPeakMib(run.child.pid!, run)
+    const tookMs = Math.round(performance.now() - began)
+    return { tookMs, peakMib, report: JSON.parse(stdout) as unknown, log: stderr }
   } finally {
     await rm(home, { recursive: true })
   }
@@ -88,10 +93,10 @@ export const inTurn = (bundles: readonly Bundle[], round: number): readonly Bund
 /** Throws if a rolling upgrade skipped a member, because a round with less work would look fast. */
 export const expectRolled = (result: RunResult, members: number): void => {
   const rolled = (result.report as { roll: { rolled: readonly string[] } | null }).roll?.rolled ?? []
-  if (result.outputs['changed'] !== 'true' || rolled.length !== members) throw new Error(result.log)
+  if (result.outputs['changed'] !== 'true' || rolled.length !== members) throw new Error(shownLog(result))
 }
 
 /** Throws if a run changed something, because it would be measured as a slow no-op run. */
 export const expectUnchanged = (result: RunResult): void => {
-  if (result.outputs['changed'] !== 'false') throw new Error(result.log)
+  if (result.outputs['changed'] !== 'false') throw new Error(shownLog(result))
 }

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { clientCertificate } from '../__tests__/e2e/support/openssl.js'
 import { startWriter } from '../__tests__/e2e/support/writers.js'
 import type { Lab } from '../lab/lab.js'
+import { shownLog } from '../lab/runner.js'
 import { type Bundle, type Bundles, inTurn } from './bundles.js'
 import { timed } from './cases.js'
 import { etcdctlFor, type Floor, floorOf } from './floor.js'
@@ -103,7 +104,7 @@ export const measureChanges = async (
         }
         const gap = await gapDuring(async () => {
           const result = await deploy(FOURTH_IS[change], hands)
-          if (result.outputs['changed'] !== 'true') throw new Error(result.log)
+          if (result.outputs['changed'] !== 'true') throw new Error(shownLog(result))
           to?.[hands].push(result.tookMs)
           to?.peakMib[hands].push(result.peakMib)
         })

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { overwrite, skipWrites } from '../__tests__/e2e/support/data-faults.js'
 import { base64, type ClientTls, memberGateway } from '../__tests__/e2e/support/member-gateway.js'
 import { fetchBinaries, type Lab } from '../lab/lab.js'
-import { run, type RunResult } from '../lab/runner.js'
+import { run, type RunResult, shownLog } from '../lab/runner.js'
 import { clientCertificate } from '../__tests__/e2e/support/openssl.js'
 import type { ReportDocument } from '../src/report/json.js'
 import { loadDatabase, OLD_VALUE, setCache } from './databases.js'
@@ -100,7 +100,7 @@ const deployCluster = async (lab: Lab, version: string, download: string) => {
   await lab.command('reset', 'all')
   const hosts = await lab.inputs(HOSTS, version)
   const deployed = await run(hosts)
-  if (deployed.exitCode !== 0) throw new Error(deployed.log)
+  if (deployed.exitCode !== 0) throw new Error(shownLog(deployed))
   const client = await clientCertificate(lab)
   const tls = { ca: hosts['ca-cert']!, cert: client['client-cert']!, key: client['client-key']! }
   const addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
@@ -188,7 +188,7 @@ export const measureDataComparison = async (
             : result.exitCode === 0
           // A run that gave up would look harmless.
           const isComplete = inputs !== BACKUP.inputs || (hasSnapshot && !result.log.includes('not compared'))
-          if (!isExpected || !isComplete) report(title, `unexpected result\n${result.log}`, false)
+          if (!isExpected || !isComplete) report(title, `unexpected result\n${shownLog(result)}`, false)
           else if (failsWith === DIVERGED) report(title, `found${hasSnapshot ? ', snapshot kept' : ''}`, true)
           report(
             title,

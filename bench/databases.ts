@@ -27,7 +27,7 @@ export const OLD_VALUE = 'amount-is-100'
 const execute = promisify(execFile)
 
 /** About the size of a Kubernetes object. Two such values fill a page. */
-const OBJECT = { value: 'x'.repeat(1900), inMb: 480 }
+export const OBJECT = { value: 'x'.repeat(1900), inMb: 480 }
 const DIRECTORIES = 20
 /** Holds 5% of the keys of `fillWithKeys`. */
 export const FIRST_DIRECTORY = '/bench/0/'

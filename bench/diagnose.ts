@@ -8,14 +8,12 @@ import { putMany } from '../__tests__/e2e/support/fill.js'
 import { type Ask, base64, memberGateway } from '../__tests__/e2e/support/member-gateway.js'
 import { clientCertificate } from '../__tests__/e2e/support/openssl.js'
 import type { Lab } from '../lab/lab.js'
-import { start } from '../lab/runner.js'
+import { shownLog, start } from '../lab/runner.js'
 import type { ReportDocument } from '../src/report/json.js'
 import { bundlesOf } from './bundles.js'
+import { OBJECT } from './databases.js'
 import { median, ratios, spread } from './figures.js'
 
-/** Two such values fill a page, so a million keys make 2 GB. */
-const VALUE = 'x'.repeat(1900)
-const KEYS_IN_MB = 500
 const MAX_MIB = 200
 /**
  * The scan shares the lab's cores with all members. On two cores, the median was 1.7, and the slowest scan
@@ -55,7 +53,7 @@ const diagnoseOnce = async (inputs: Readonly<Record<string, string>>, ask: Ask, 
   const readMs = timings.at(-1)!.ms
   await sleep(readMs).finally(writer.stop)
   // A scan that missed keys would look fast.
-  if ((diagnosis?.database?.keys ?? 0) < keys) throw new Error(result.log)
+  if ((diagnosis?.database?.keys ?? 0) < keys) throw new Error(shownLog(result))
   const { endedAt, tookMs } = result
   const [during, alone] = [writer.p99(endedAt - readMs, endedAt), writer.p99(endedAt, Infinity)]
   return { peakMib, tookMs, readMs, during, alone }
@@ -82,8 +80,8 @@ export const measureDiagnose = async (
   let [keys, firstMsPerMb, holds] = [0, 0, true]
   for (const { mb, rounds } of sizes) {
     const from = keys
-    keys = mb * KEYS_IN_MB
-    await putMany(ask, keys - from, (n) => `/bench/${n % 8}/${n % 997}/${from + n}`, VALUE)
+    keys = mb * OBJECT.inMb
+    await putMany(ask, keys - from, (n) => `/bench/${n % 8}/${n % 997}/${from + n}`, OBJECT.value)
     const found: Awaited<ReturnType<typeof diagnoseOnce>>[] = []
     for (let round = 0; round < rounds; round++) found.push(await diagnoseOnce(inputs, ask, keys))
     const all = (field: keyof (typeof found)[number]) => found.map((one) => one[field])

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startWriter } from '../__tests__/e2e/support/writers.js'
 import { type Lab, mirrorDigests } from '../lab/lab.js'
+import { shownLog } from '../lab/runner.js'
 import { table } from '../script/generators/between.js'
 import type { ReportDocument } from '../src/report/json.js'
 import { dataOperations } from './bare-data.js'
@@ -17,21 +18,22 @@ import { PATCHES, VERSION } from './versions.js'
 
 const HOSTS = [1, 2, 3]
 const WRITE_EVERY_MS = 50
-/** A pause counts only between two writes that succeed, and a client needs a moment to reconnect. */
+/** A client needs a moment to connect, and to reconnect. */
 const AROUND_MS = 500
 
 interface Figures {
   readonly tookMs: number
   readonly peakMib?: number
-  /** The phases of the action's run. */
+  /** The longest phases of a run of etcd-deploy. */
   readonly profile?: string
   readonly pauseMs?: { readonly one: number; readonly all: number }
 }
 
 /** Runs `work` while one client writes through all three members, and one client through each. */
-const withPauses = async (lab: Lab, work: () => Promise<Figures>): Promise<Figures> => {
+const withPauses = async (lab: Lab, { downHost }: Step, work: () => Promise<Figures>): Promise<Figures> => {
   const { addresses, tls } = await prepareClients(lab, HOSTS.length, VERSION)
-  const writers = [addresses, ...addresses.map((address) => [address])].map((own, at) =>
+  const alone = addresses.filter((_, at) => HOSTS[at] !== downHost).map((address) => [address])
+  const writers = [addresses, ...alone].map((own, at) =>
     startWriter({ prefix: `client-${at}/`, addresses: own, tls, everyMs: WRITE_EVERY_MS, answerMs: 1000 }),
   )
   const stopAll = () => Promise.all(writers.map((writer) => writer.stop()))
@@ -39,7 +41,9 @@ const withPauses = async (lab: Lab, work: () => Promise<Figures>): Promise<Figur
   const figures = await work()
     .finally(() => sleep(AROUND_MS))
     .finally(stopAll)
-  const [all = 0, ...ones] = (await stopAll()).map(({ longestGap }) => longestGap.ms)
+  const [all = 0, ...ones] = (await stopAll()).map(({ longestGap, lastGapMs }) =>
+    Math.max(longestGap.ms, lastGapMs),
+  )
   return { ...figures, pauseMs: { all, one: Math.max(...ones) } }
 }
 
@@ -48,14 +52,14 @@ const measureStep = async (lab: Lab, common: Inputs, step: Step, by: Caller): Pr
   const inputs = by === 'bare' ? {} : { ...common, ...(await step.inputs(by)) }
   const work = async (): Promise<Figures> => {
     if (by === 'bare') return { tookMs: await timed(step.bare) }
-    if (by === 'cli') return runCli(inputs)
-    const result = await bundlesOf(undefined).act(inputs, 'ours')
+    const result = await (by === 'cli' ? runCli(inputs) : bundlesOf(undefined).act(inputs, 'ours'))
+    const { changed, timings } = result.report as ReportDocument
     // A run that skipped its work would look fast.
-    if (step.changes && result.outputs['changed'] !== 'true') throw new Error(result.log)
-    const phases = (result.report as ReportDocument).timings.filter(({ ms }) => ms > result.tookMs / 20)
+    if (step.changes && !changed) throw new Error(`${step.title} changed nothing:\n${shownLog(result)}`)
+    const phases = timings.filter(({ ms }) => ms > result.tookMs / 20)
     return { ...result, profile: phases.map(({ label, ms }) => `${label} ${seconds(ms)} s`).join('; ') }
   }
-  return verified(() => (step.endsCluster ? work() : withPauses(lab, work)))
+  return verified(() => (step.endsCluster ? work() : withPauses(lab, step, work)))
 }
 
 const seconds = (ms: number): string => (ms / 1000).toFixed(1)
@@ -98,15 +102,14 @@ export const measureEveryOperation = async (lab: Lab, mb: number, selected: RegE
     'archive-sha256': mirrorDigests(lab),
     soak: '0s',
   }
-  const deploy = (more: Inputs = {}) =>
-    bundlesOf(undefined).act({ ...common, version: PATCHES[0], ...more }, 'ours')
-  const deployAndFill = async (): Promise<void> => {
+  const deploy = (more: Inputs) => bundlesOf(undefined).act({ ...common, ...more }, 'ours')
+  const deployAndFill = async (version: string = PATCHES[0]): Promise<void> => {
     await lab.command('reset', 'all')
-    await deploy()
+    await deploy({ version })
     // A manual join needs the binaries, certificates and unit that this leaves on the fourth host.
     const withFourth = `${common['hosts']}\n${lab.hosts[3]!.address}`
     for (const hosts of [withFourth, `${withFourth} leave`])
-      await deploy({ hosts, 'allow-even-members': 'true' })
+      await deploy({ version, hosts, 'allow-even-members': 'true' })
     await fillWithKeys(lab, mb)
   }
   const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
@@ -126,8 +129,9 @@ export const measureEveryOperation = async (lab: Lab, mb: number, selected: RegE
         }
       for (const [at, { title }] of steps.entries()) {
         rows.push(rowOf(title, found[at]!))
-        profiles.push(`${title}: ${found[at]!.action.profile}`)
-        console.error(rows.at(-1)!.join(' | '))
+        const { action, cli } = found[at]!
+        profiles.push(`${title}, action: ${action.profile}\n${title}, CLI: ${cli.profile}`)
+        console.error(`${rows.at(-1)!.join(' | ')}\n${profiles.at(-1)}`)
       }
     }
   } finally {

@@ -21,6 +21,8 @@ export interface Step extends Partial<Pick<DataWork, 'verified'>> {
   /** The run must report a change. */
   readonly changes?: true
   readonly endsCluster?: true
+  /** This host's member is down from the start, so its own clients are not measured. */
+  readonly downHost?: number
   /** These two are not measured. */
   readonly before?: (by: Caller) => Promise<unknown>
   readonly after?: (by: Caller) => Promise<unknown>
@@ -123,6 +125,7 @@ const membershipSteps = (lab: Lab): readonly Step[] => {
     {
       ...common,
       title: 'replace a member',
+      downHost: 3,
       before: () => floor.on(3, WIPE).then(common.before),
       inputs: () => ({}),
       bare: byHand.repair,
@@ -134,18 +137,21 @@ const membershipSteps = (lab: Lab): readonly Step[] => {
 export const stepsOn = (
   lab: Lab,
   data: Awaited<ReturnType<typeof dataOperations>>,
-  deployAndFill: () => Promise<void>,
+  deployAndFill: (version: string) => Promise<void>,
 ): readonly (readonly Step[])[] => {
-  const { floor, onAll } = toolsOn(lab)
+  const { floor, etcdctl, onAll } = toolsOn(lab)
+  let version = ''
   const destroy: Step = {
     title: 'destroy',
     changes: true,
     endsCluster: true,
+    before: async () =>
+      (version = /"Version" : "(.*)"/.exec(await etcdctl('endpoint status -w fields'))![1]!),
     inputs: async () => ({ operation: 'destroy', confirm: await data.clusterId() }),
     bare: () => onAll('systemctl disable -q --now etcd'),
     after: async (by) => {
       if (by === 'bare') await onAll('systemctl enable -q --now etcd').then(() => floor.health())
-      if (by === 'action') await deployAndFill()
+      if (by === 'action') await deployAndFill(version)
     },
   }
   const alone = (steps: readonly Step[]) => steps.map((step) => [step])

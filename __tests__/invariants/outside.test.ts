@@ -13,6 +13,7 @@ const writes = (who: string): readonly Acknowledged[] =>
   }))
 const written = (who: string): Written => ({
   acknowledged: writes(who),
+  lastGapMs: 0,
   failed: [],
   longestGap: { ms: 30, why: '' },
 })

@@ -14,6 +14,8 @@ export interface Written {
   readonly failed: readonly string[]
   /** The longest time between two acknowledgements, and the errors in between, if any. */
   readonly longestGap: { readonly ms: number; readonly why: string }
+  /** The time from the last acknowledgement to the stop, which `longestGap` leaves out. */
+  readonly lastGapMs: number
 }
 
 export interface Writer {
@@ -47,7 +49,7 @@ export const startWriter = ({
   const gateways = addresses.map((address) => memberGateway(address, tls, { timeoutMs: answerMs }))
   const acknowledged: Acknowledged[] = []
   const failed: string[] = []
-  let on = true
+  let stoppedAt: number | undefined
   let current = 0
   let longestGap = { ms: 0, why: '' }
   let lastAt = performance.now()
@@ -74,7 +76,7 @@ export const startWriter = ({
     failed.push(`${key}: ${reasons.join('; ')}`)
   }
   const loop = (async () => {
-    for (let count = 1; on; count++) {
+    for (let count = 1; stoppedAt === undefined; count++) {
       const next = sleep(everyMs)
       await write(count)
       await next
@@ -82,10 +84,10 @@ export const startWriter = ({
   })()
   return {
     stop: async () => {
-      on = false
+      stoppedAt ??= performance.now()
       await loop
       for (const gateway of gateways) gateway.close()
-      return { acknowledged, failed, longestGap }
+      return { acknowledged, failed, longestGap, lastGapMs: Math.max(0, stoppedAt - lastAt) }
     },
   }
 }
