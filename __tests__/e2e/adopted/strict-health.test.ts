@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { FORM_NAMES } from '../../../lab/layouts/lay-out.js'
 import { run } from '../../../lab/runner.js'
+import { type HealthFinding, mergedMessages } from '../../../src/health/finding.js'
 import { longUnless } from '../../long.js'
 import { adopt } from '../support/adopted.js'
 import { reportOf } from '../support/findings.js'
@@ -28,8 +29,7 @@ for (const form of FORM_NAMES) {
       const real = form === 'etcdadm' ? [...OF_BUSY_MACHINE, 'recent-outage'] : OF_BUSY_MACHINE
       expect(findings.filter(({ kind }) => !real.includes(kind))).toEqual([])
       // One cause on several members is one warning.
-      expect(result.warnings.length > 0).toBe(findings.length > 0)
-      expect(result.warnings.length).toBeLessThanOrEqual(findings.length)
+      expect(result.warnings).toEqual(mergedMessages(findings as HealthFinding[]))
       expect(result.exitCode).toBe(findings.length === 0 ? 0 : 1)
     },
   )

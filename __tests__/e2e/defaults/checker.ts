@@ -2,10 +2,8 @@
  * Checks the promises that a user who sets no option gets, from outside: it reads the hosts' files, the members'
  * command lines, etcd's own counters and the run's log. It imports nothing from src/.
  */
-import { get } from 'node:https'
-import { text } from 'node:stream/consumers'
 import type { Lab } from '../../../lab/lab.js'
-import { askOnce, base64, CLIENT_PORT, type ClientTls } from '../support/member-gateway.js'
+import { askOnce, base64, type ClientTls, metricsOf } from '../support/member-gateway.js'
 import { readBack, startWriter } from '../support/writers.js'
 
 /** What a user sees of a run. */
@@ -176,9 +174,3 @@ export const newChecker = (lab: Lab, hosts: readonly number[]) => {
 }
 
 export type Checker = ReturnType<typeof newChecker>
-
-const metricsOf = (host: string, tls: ClientTls): Promise<string> =>
-  new Promise((resolve, reject) => {
-    const options = { ...tls, host, port: CLIENT_PORT, path: '/metrics', signal: AbortSignal.timeout(30_000) }
-    get({ ...options, agent: false }, (response) => resolve(text(response))).on('error', reject)
-  })

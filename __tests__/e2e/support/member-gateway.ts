@@ -1,5 +1,6 @@
 import { Agent, request } from 'node:https'
 import { createSecureContext } from 'node:tls'
+import { metricsAt } from '../../../campaign/etcd.js'
 
 /** The PEM texts that a client needs to trust the members and to authenticate. */
 export interface ClientTls {
@@ -70,3 +71,7 @@ export const askOnce = (
 
 export const base64 = (text: string): string => Buffer.from(text).toString('base64')
 export const fromBase64 = (text: string): string => Buffer.from(text, 'base64').toString()
+
+/** Returns the Prometheus metrics that a member serves on its client port. */
+export const metricsOf = (address: string, tls: ClientTls): Promise<string> =>
+  metricsAt([{ url: `https://${address}:${CLIENT_PORT}`, secureContext: createSecureContext(tls) }])
