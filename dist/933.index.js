@@ -1008,4 +1008,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0a5073c0b661e6e5ba85904e10ec6c157e6ace9f7bc03b9d4eb185ec62e059d0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4da534c37f72c34e0afa1b32c564d1c7ce0d6c39241f55c42491a2b89cbde4a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -8,7 +8,8 @@
 # also defines `check_encryption`. signals/files.sh includes this code, so it must contain no single quotes.
 
 # `mount_column COLUMN PATH` describes a path's current mount, and `fstab_column` a mount point's fstab entry.
-mount_column() { findmnt -n -v -o "$1" -T "$2" | tail -n 1; }
+# The last of several mounts on one mount point hides the others.
+mount_column() { findmnt -n -v -f -d backward -o "$1" -T "$2"; }
 fstab_column() { findmnt -n -s -F "$sysroot/etc/fstab" -e -o "$1" -M "$2" 2>/dev/null | tail -n 1; }
 # Takes the reason and the mount point or device, prints the row, and ends the checks of this path.
 report_not_persistent() { print_row fleeting "$1" "$checked_path" "$2"; exit; }

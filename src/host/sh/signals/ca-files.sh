@@ -12,17 +12,18 @@ check_ca_file() {
   previous_ca=$1
   case $1 in /*) resolved=/proc/$pid/root$1 ;; *) resolved=/proc/$pid/cwd/$1 ;; esac
   file_times=$(stat -L -c '%.9Y %.9Z' -- "$resolved" 2>/dev/null) || return 0
-  if is_after_load "${file_times% *}"; then
+  # The load time costs a request to systemd, and matters only for a file that is not older than the process.
+  written=${file_times% *} changed=${file_times#* }
+  [ "${written%.*}" -ge "$start_epoch" ] || [ "${changed%.*}" -ge "$start_epoch" ] || return 0
+  . lib/load-time.sh
+  if is_after_load "$written"; then
     print_row newer-ca "$1" written
-  elif is_after_load "${file_times#* }"; then
+  elif is_after_load "$changed"; then
     print_row newer-ca "$1" changed
   else
     return 0
   fi
   has_newer_ca=yes
 }
-if [ "$pid" -ne 0 ] && [ -n "${start_epoch-}" ]; then
-  . lib/load-time.sh
-  each_line "$ca_files" check_ca_file
-fi
+[ "$pid" -eq 0 ] || [ -z "${start_epoch-}" ] || each_line "$ca_files" check_ca_file
 [ -z "$has_newer_ca" ] || compare_with_recorded_checksums
