@@ -92,7 +92,7 @@ export const readOptions = (args: readonly string[], env: Environment): BenchOpt
       env['BENCH_COMPARISON_VERSIONS']?.match(/[^\s,]+/g) ?? (long ? UPGRADES.minor : [VERSION]),
     comparisonCases: env['BENCH_COMPARISON_CASES'] ?? '',
     rounds,
-    largeRounds: numbers('BENCH_ROUNDS', '3')[0] ?? 0,
+    largeRounds: numbers('BENCH_ROUNDS', '1')[0] ?? 0,
     comparesAll: !long,
     against: env['BENCH_AGAINST'] || undefined,
     write: args.includes('--write'),
