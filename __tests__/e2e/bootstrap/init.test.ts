@@ -281,6 +281,7 @@ test('init needs only the hosts to adopt an existing cluster', async () => {
   expect(Object.fromEntries(inputs)).toEqual({
     hosts: addresses.join('\n'),
     'expect-cluster-id': clusterId,
+    'snapshot-encrypt-to': expect.stringMatching(/^age1/) as string,
     version: expect.stringMatching(/^3\./) as string,
   })
 })
