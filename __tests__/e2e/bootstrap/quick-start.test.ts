@@ -26,6 +26,7 @@ const NOT_RUN: Readonly<Record<string, string>> = {
   'docs/existing-clusters.md': 'replaces the setup',
   'docs/other-ci.md': 'replaces the setup',
   'docs/secrets.md': 'repeats the setup',
+  'docs/troubleshooting.md': 'needs hosts without a cluster',
   'docs/tutorial.md': 'replaces the setup',
 }
 
@@ -262,11 +263,12 @@ test('docs/ca-rotation.md: the examples replace a CA whose key is lost, and the 
   await paste(
     'rm ~/.config/etcd-deploy/192.168.1.1/ca-key.pem\netcd-deploy health production\netcd-deploy backup production',
   )
-  const created = join(home, 'new-ca')
+  const created = join(home, '.config/etcd-deploy/etcd-ca-2')
+  const [createDirectory, ...deploys] = blocksOf('docs/ca-rotation.md', 'sh')
   const createCa = blocksOf('docs/manual-setup.md', 'sh').find((text) => text.includes('openssl req'))!
-  await paste(`mkdir ${created}\ncd ${created}\n${createCa.replace('CN = etcd-ca', 'CN = etcd-ca-2')}`)
+  await paste(`${createDirectory}\n${createCa.replace('CN = etcd-ca', 'CN = etcd-ca-2')}`)
   await paste(`cp ${created}/ca.pem production/ca.pem`)
-  for (const step of blocksOf('docs/ca-rotation.md', 'sh')) await paste(step.replace('/path/to/new', created))
+  for (const deploy of deploys) await paste(deploy)
   await paste(`cp ${created}/ca-key.pem ~/.config/etcd-deploy/192.168.1.1/`)
   await paste('etcd-deploy deploy production')
   expect(await lab.on(1, 'cat /etc/etcd/pki/ca.pem')).toContain(
