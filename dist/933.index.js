@@ -345,7 +345,7 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
 		const read = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name));
 		const usage = readHostUsage(read);
 		const knownHosts = source.read('ssh-known-hosts');
-		const form = (0,inputs_form/* createForm */.DG)(read, table/* GENERIC_WORDING */.h8);
+		const form = (0,inputs_form/* createForm */.DG)(read, table/* GENERIC_WORDING */.h8, [], Object.keys(source.clusterFileLines));
 		(0,inputs_read/* readRequest */["in"])(form, env, now);
 		const keyForm = (0,inputs_form/* createForm */.DG)(() => '');
 		const written = cluster.values.get('ssh-known-hosts')?.text;
@@ -1008,4 +1008,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4da534c37f72c34e0afa1b32c564d1c7ce0d6c39241f55c42491a2b89cbde4a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '05a80b94a61dfd1d73baed69648aafb6ec694df575f12a49f5eb381f208cd0da') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -24,6 +24,15 @@ clusters:
   b: { endpoints: 'https://10.0.1.1:2379' }`),
     ).toEqual([]))
 
+  it('accepts a recipient that only the backup job uses, as init writes it', () =>
+    expect(
+      problemsOf(`
+clusters:
+  a:
+    hosts: 10.0.0.1
+    snapshot-encrypt-to: age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p`),
+    ).toEqual([]))
+
   it('reports all problems in line order, and a problem in defaults only once', () =>
     expect(
       problemsOf(

@@ -81,7 +81,7 @@ export const checkClusters = (
     const read: ReadInput = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name))
     const usage = readHostUsage(read)
     const knownHosts = source.read('ssh-known-hosts')
-    const form = createForm(read, GENERIC_WORDING)
+    const form = createForm(read, GENERIC_WORDING, [], Object.keys(source.clusterFileLines))
     readRequest(form, env, now)
     const keyForm = createForm(() => '')
     const written = cluster.values.get('ssh-known-hosts')?.text
