@@ -30,12 +30,13 @@ const STAND_INS: Readonly<Record<string, { inputs: readonly string[]; script: st
   },
   // scripts.test.ts runs the scripts.
   'github-script': { inputs: ['script'], script: 'true' },
+  // The path may be a glob pattern.
   'upload-artifact': {
     inputs: ['name', 'path'],
     script: `
       mkdir "$HOME/artifacts/$IN_name"
       [ ! -d "$IN_path" ] || IN_path+=/.
-      cp -R "$IN_path" "$HOME/artifacts/$IN_name"`,
+      cp -R $IN_path "$HOME/artifacts/$IN_name"`,
   },
   'download-artifact': {
     inputs: ['pattern', 'path'],
