@@ -108,8 +108,14 @@ export const checkEveryMemberAnswered = (
   { report, outputs }: Pick<RunResult, 'report' | 'outputs'>,
   members: number,
 ): void => {
-  const { verdict } = (report ?? {}) as { verdict?: { endpoints: readonly { memberId: string }[] } | null }
-  const answered = verdict?.endpoints.filter(({ memberId }) => memberId !== '').length ?? 0
+  const { verdict, diagnosis } = (report ?? {}) as {
+    verdict?: { endpoints: readonly { memberId: string }[] } | null
+    diagnosis?: { members: readonly { role: string }[] }
+  }
+  const answers =
+    diagnosis?.members.filter(({ role }) => role !== 'down' && role !== 'unknown') ??
+    verdict?.endpoints.filter(({ memberId }) => memberId !== '')
+  const answered = answers?.length ?? 0
   if (answered !== members)
     throw new Violation(
       'stuck',

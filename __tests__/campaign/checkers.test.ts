@@ -25,6 +25,9 @@ it('a scheduled check must report an answer from every member', () => {
   const withIds = (...ids: string[]) => ({ verdict: { endpoints: ids.map((memberId) => ({ memberId })) } })
   expect(check(withIds('a', 'b'))).not.toThrow()
   expect(check(withIds('a', ''))).toThrow('health reached 1 of 2 members')
+  const withRoles = (...roles: string[]) => ({ diagnosis: { members: roles.map((role) => ({ role })) } })
+  expect(check(withRoles('leader', 'follower'))).not.toThrow()
+  expect(check(withRoles('leader', 'unknown'))).toThrow('reached 1 of 2')
   for (const report of [undefined, { verdict: null }]) expect(check(report)).toThrow('reached 0 of 2')
 })
 
