@@ -313,7 +313,7 @@ const parseForeignEntries = (rowsOf) => {
 
 /***/ }),
 
-/***/ 4510:
+/***/ 97606:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -568,6 +568,24 @@ const observeExitReason = async (site, { service, process, deletedOpenFile, raft
 	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 
+var log_files = __webpack_require__(20189);
+var entries = __webpack_require__(55158);
+;// CONCATENATED MODULE: ./src/observe/log-directories.ts
+
+
+
+
+const observeMissingLogDirectories = ({ operation, etcd }, members) => Promise.all(members.map(async ({ site, host }) => {
+	if (operation !== 'deploy')
+		return [];
+	// Without `etcd-args`, a new member gets the flags of the others.
+	const others = host.hasMemberData ? [] : members.map((other) => (0,settings/* unitSettings */.Ys)(other.host));
+	const outputs = (0,cluster_desired/* lastFlag */.p3)(etcd.args, 'log-outputs') ?? others.map((one) => one?.value('log-outputs')).join();
+	const queries = (0,log_files/* logDirectories */.QL)(site.layout, outputs).map((path) => ({ kind: 'entry', path }));
+	const found = queries.length > 0 ? await (0,entries/* describePaths */.E9)(site, queries) : [];
+	return queries.map(({ path }) => path).filter((path) => !found.some((fact) => fact.path === path));
+}));
+
 var layout_policy = __webpack_require__(74133);
 var operations = __webpack_require__(10682);
 ;// CONCATENATED MODULE: ./src/host/resolve-names.ts
@@ -772,6 +790,7 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 
+
 const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 	// A deploy without the input `version` undoes an unfinished downgrade, which leaves marker files on the
 	// hosts. Its target is then the version of the members that were not downgraded yet.
@@ -864,7 +883,7 @@ const completeObservation = async (desired, members, { cluster, silent: silentMe
 	const pendingVersion = metrics.then((read) => observeClusterVersion(members, cluster, read));
 	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts: members, serving, metrics: read, cluster, clusterVersion }));
 	const membersWithLayout = members.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site));
-	const [networks, unresolvedNames, data, idsOutsideHosts, deniedAccess, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
+	const [networks, unresolvedNames, data, idsOutsideHosts, deniedAccess, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers, logDirectories,] = await Promise.all([
 		observeNetworks(desired, members, cluster),
 		observeUnresolvedNames(desired, members, cluster),
 		observeData(serving),
@@ -883,6 +902,7 @@ const completeObservation = async (desired, members, { cluster, silent: silentMe
 			const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot };
 			return (0,observe_raft_members/* observeRaftMembers */.z8)(site, source);
 		})),
+		observeMissingLogDirectories(desired, members),
 	]);
 	const servingSites = serving
 		.flatMap(({ observed, status }) => (status.clusterId === cluster?.clusterId ? observed.site : []))
@@ -909,6 +929,7 @@ const completeObservation = async (desired, members, { cluster, silent: silentMe
 			...(peers[index] ? { connectedPeerIds: peers[index] } : {}),
 			...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
 			...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
+			...(logDirectories[index]?.length ? { missingLogDirectories: logDirectories[index] } : {}),
 		})),
 		links,
 		cluster: fullCluster,
@@ -1711,7 +1732,7 @@ var _cluster_layout_policy_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__
 var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53671);
 var _checks_environment_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42204);
 var _checks_space_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(51075);
 var _differences_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(30612);
@@ -3108,7 +3129,7 @@ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
 var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
 var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
-var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53671);
 var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
 var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
 var _state_database_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(20460);
@@ -3580,7 +3601,7 @@ const memberNameOrId = (cluster, memberId) => cluster?.members.find(({ id }) => 
 
 /***/ }),
 
-/***/ 80575:
+/***/ 53671:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -3613,6 +3634,37 @@ var alarms = __webpack_require__(86439);
 var authentication = __webpack_require__(16905);
 var checks_database = __webpack_require__(5792);
 var environment = __webpack_require__(42204);
+var log_files = __webpack_require__(20189);
+var rewrite_start = __webpack_require__(67208);
+;// CONCATENATED MODULE: ./src/plan/checks/log-directories.ts
+
+
+
+const logDirectoryCheck = {
+	name: 'directories of log files',
+	blocks: ['bootstrap', 'restart'],
+	find: ({ desired: { layout, etcd }, host: { missingLogDirectories = [], hasMemberData } }) => {
+		// A member that joins an adopted cluster gets the directories of the member that it is copied from.
+		if (layout.adopted && !hasMemberData)
+			return [];
+		const missing = (0,log_files/* logDirectories */.QL)(layout, (0,cluster_desired/* lastFlag */.p3)(etcd.args, 'log-outputs')).filter((directory) => missingLogDirectories.includes(directory));
+		const lines = [
+			...(layout.adopted || etcd.hardening ? missing.map(log_files/* logDirectoryLine */.er) : []),
+			...(etcd.systemdSettings ?? []),
+		];
+		const createdBySystemd = (0,rewrite_start/* valuesInEffect */.Tn)(['[Service]', ...lines].join('\n'), 'LogsDirectory')
+			.flatMap((list) => list.split(' '))
+			.map((name) => `/var/log/${name}`);
+		return missing
+			.filter((directory) => !createdBySystemd.includes(directory))
+			.map((directory) => ({
+			kind: 'file-missing',
+			problem: `there is no ${directory}, so etcd could not open the file in --log-outputs, and would not start`,
+			next: `create it there with the owner ${layout.serviceUser}, or log to another directory`,
+		}));
+	},
+};
+
 var settings_environment = __webpack_require__(53903);
 var service_settings = __webpack_require__(63074);
 var installation = __webpack_require__(34321);
@@ -3895,6 +3947,7 @@ var space = __webpack_require__(51075);
 
 
 
+
 const accountCheck = {
 	name: 'service user and group',
 	blocks: ['bootstrap', 'restart', 'start', 'renew', 'fix-files'],
@@ -4085,6 +4138,7 @@ const CHECKS = [
 	checks_database/* deletedDataCheck */.WT,
 	space/* spaceCheck */.zk,
 	environment/* settingsCheck */.O0,
+	logDirectoryCheck,
 ];
 const checkHost = (planned) => CHECKS.filter(({ blocks }) => blocks.some((task) => planned.tasks.has(task))).flatMap(({ find }) => find(planned));
 const dataChangeFindings = (desired, observed, member, copies) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
@@ -5049,7 +5103,7 @@ var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
 var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
 var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
-var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(53671);
 var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
 var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
 var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
@@ -6269,7 +6323,7 @@ var answers = __webpack_require__(51286);
 var cluster_version = __webpack_require__(98898);
 var settings_settings = __webpack_require__(42445);
 var tls = __webpack_require__(16887);
-var checks = __webpack_require__(80575);
+var checks = __webpack_require__(53671);
 var environment = __webpack_require__(42204);
 var identity = __webpack_require__(61591);
 var links = __webpack_require__(19180);
@@ -10876,7 +10930,7 @@ var lone_member = __webpack_require__(99422);
 var blocked = __webpack_require__(81199);
 var bootstrap = __webpack_require__(84688);
 var quorum = __webpack_require__(23623);
-var checks = __webpack_require__(80575);
+var checks = __webpack_require__(53671);
 var identity = __webpack_require__(61591);
 var issuer_change = __webpack_require__(35163);
 var links = __webpack_require__(19180);
@@ -12015,7 +12069,7 @@ var src_text = __webpack_require__(48992);
 var blocked = __webpack_require__(81199);
 var alarms = __webpack_require__(86439);
 var authentication = __webpack_require__(16905);
-var checks = __webpack_require__(80575);
+var checks = __webpack_require__(53671);
 var identity = __webpack_require__(61591);
 var links = __webpack_require__(19180);
 var plan_findings = __webpack_require__(77913);
@@ -12780,7 +12834,7 @@ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 var _health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33015);
 var _health_service_state_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(5565);
 var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53671);
 var _checks_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54864);
 var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
 var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
@@ -12915,7 +12969,7 @@ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918
 var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
 var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
-var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53671);
 var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
 var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
 var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
@@ -16114,7 +16168,7 @@ __webpack_require__.d(__webpack_exports__, {
 var cluster_desired = __webpack_require__(90672);
 var flags = __webpack_require__(25813);
 var facts = __webpack_require__(38001);
-var observe = __webpack_require__(4510);
+var observe = __webpack_require__(97606);
 var search = __webpack_require__(29292);
 var obstacles = __webpack_require__(72142);
 var neighbours = __webpack_require__(54374);
@@ -16372,4 +16426,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '05a80b94a61dfd1d73baed69648aafb6ec694df575f12a49f5eb381f208cd0da') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7306,7 +7306,7 @@ var read_unit = __webpack_require__(39876);
 var certificate = __webpack_require__(14839);
 var remarks = __webpack_require__(58070);
 var bootstrap = __webpack_require__(84688);
-var checks = __webpack_require__(80575);
+var checks = __webpack_require__(53671);
 var environment = __webpack_require__(42204);
 var issuer_change = __webpack_require__(35163);
 var plain_listeners = __webpack_require__(89757);
@@ -13527,4 +13527,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '05a80b94a61dfd1d73baed69648aafb6ec694df575f12a49f5eb381f208cd0da') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');

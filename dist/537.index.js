@@ -353,7 +353,7 @@ var client_files = __webpack_require__(85904);
 var locate_sites = __webpack_require__(33680);
 var settings_settings = __webpack_require__(42445);
 var gateway = __webpack_require__(59594);
-var observe = __webpack_require__(4510);
+var observe = __webpack_require__(97606);
 var hosts = __webpack_require__(7234);
 var known_changes = __webpack_require__(7726);
 ;// CONCATENATED MODULE: ./src/run/deploy/authentication-status.ts
@@ -682,7 +682,7 @@ lostQuorumAdvice: function() { return /* binding */ lostQuorumAdvice; }
 });
 var _cluster_request_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(92767);
 var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(4510);
+var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97606);
 var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 var _plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39679);
 var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(44969);
@@ -725,4 +725,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '05a80b94a61dfd1d73baed69648aafb6ec694df575f12a49f5eb381f208cd0da') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');

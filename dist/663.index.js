@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '05a80b94a61dfd1d73baed69648aafb6ec694df575f12a49f5eb381f208cd0da') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');

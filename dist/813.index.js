@@ -1130,7 +1130,7 @@ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10
 var _cluster_request_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(92767);
 var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4510);
+var _observe_observe_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(97606);
 var _observe_users_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(88512);
 var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
 var _plan_state_installation_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34321);
@@ -1287,4 +1287,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '05a80b94a61dfd1d73baed69648aafb6ec694df575f12a49f5eb381f208cd0da') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');

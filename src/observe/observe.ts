@@ -53,6 +53,7 @@ import {
   waitForPeerLinks,
   withoutDeadPeers,
 } from './links.js'
+import { observeMissingLogDirectories } from './log-directories.js'
 import { observeUnresolvedNames } from './names.js'
 import { movesToNewAddress, observeNetworks } from './networks.js'
 import { observeOfflineData } from './offline-data.js'
@@ -258,6 +259,7 @@ const completeObservation = async (
     exitReasons,
     reportedPeers,
     raftMembers,
+    logDirectories,
   ] = await Promise.all([
     observeNetworks(desired, members, cluster),
     observeUnresolvedNames(desired, members, cluster),
@@ -286,6 +288,7 @@ const completeObservation = async (
         return observeRaftMembers(site, source)
       }),
     ),
+    observeMissingLogDirectories(desired, members),
   ])
   const servingSites = serving
     .flatMap(({ observed, status }) => (status.clusterId === cluster?.clusterId ? observed.site : []))
@@ -312,6 +315,7 @@ const completeObservation = async (
       ...(peers[index] ? { connectedPeerIds: peers[index] } : {}),
       ...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
       ...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
+      ...(logDirectories[index]?.length ? { missingLogDirectories: logDirectories[index] } : {}),
     })),
     links,
     cluster: fullCluster,

@@ -221,6 +221,38 @@ describe('a log file in etcd-args', () => {
     ['/dev/null', []],
   ])('at %s adds %j to the sandbox', (path, lines) => expect(addedLines(path)).toEqual(lines))
 
+  describe('whose directory is missing', () => {
+    const lacking = (directory: string) => withHosts(having(''), { missingLogDirectories: [directory] })
+    const refusals = (directory: string) => w.names.map((name) => finding('file-missing', name, directory))
+
+    it('is refused before a member is restarted', () => {
+      expect(findingsOf(planOf(lacking('/srv/log'), logging('/srv/log/etcd.log')))).toEqual(
+        refusals('/srv/log'),
+      )
+    })
+
+    it('is refused without the sandbox, whose lines would have created the directory', () => {
+      const desired = logging(FILE)
+      const plan = planOf(lacking('/var/log/etcd'), {
+        ...desired,
+        etcd: { ...desired.etcd, hardening: false },
+      })
+      expect(findingsOf(plan)).toEqual(refusals('/var/log/etcd'))
+    })
+
+    it.each([
+      ['/var/log/etcd', ''],
+      ['/var/log/db', 'LogsDirectory=audit db'],
+    ])('is accepted if systemd creates %s', (directory, settings) => {
+      const desired = asking(settings, { 'etcd-args': `--log-outputs=stderr,${directory}/etcd.log` })
+      expect(restarted(lacking(directory), desired)).toEqual(w.names)
+    })
+
+    it('blocks nothing if the members stop logging there', () => {
+      expect(restarted(lacking('/srv/log'), logging(FILE))).toEqual(w.names)
+    })
+  })
+
   it('is not hidden by the sandbox', () => {
     expect(unitOf(logging('/home/logs/etcd.log'))).not.toContain('ProtectHome')
     expect(unitOf(logging('/tmp/etcd.log'))).not.toContain('PrivateTmp')

@@ -26,6 +26,7 @@ import { alarmFindings } from './alarms.js'
 import { authenticationFindings } from './authentication.js'
 import { deletedDataCheck } from './database.js'
 import { settingsCheck } from './environment.js'
+import { logDirectoryCheck } from './log-directories.js'
 import { REQUIREMENT_CHECKS } from './needs.js'
 import {
   type HostCheck,
@@ -279,6 +280,7 @@ export const CHECKS: readonly HostCheck[] = [
   deletedDataCheck,
   spaceCheck,
   settingsCheck,
+  logDirectoryCheck,
 ]
 
 export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>

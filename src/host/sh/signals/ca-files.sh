@@ -15,7 +15,9 @@ check_ca_file() {
   # The load time costs a request to systemd, and matters only for a file that is not older than the process.
   written=${file_times% *} changed=${file_times#* }
   [ "${written%.*}" -ge "$start_epoch" ] || [ "${changed%.*}" -ge "$start_epoch" ] || return 0
-  . lib/load-time.sh
+  if [ -z "${loaded_by-}" ]; then
+    . lib/load-time.sh
+  fi
   if is_after_load "$written"; then
     print_row newer-ca "$1" written
   elif is_after_load "$changed"; then
