@@ -26,7 +26,6 @@ const NOT_RUN: Readonly<Record<string, string>> = {
   'docs/existing-clusters.md': 'replaces the setup',
   'docs/other-ci.md': 'replaces the setup',
   'docs/secrets.md': 'repeats the setup',
-  'docs/troubleshooting.md': 'needs hosts without a cluster',
   'docs/tutorial.md': 'replaces the setup',
 }
 
@@ -37,6 +36,7 @@ const WITH_OWN_TEST = [
   'members',
   'restore-keys',
   'settings',
+  'troubleshooting',
   'uninstall',
   'upgrading',
 ].map((name) => `docs/${name}.md`)
@@ -303,4 +303,10 @@ test('docs/uninstall.md: the examples stop etcd and remove its files', async () 
   await lab.on(1, removeFiles)
   const left = 'pgrep -x etcd; ls -d /usr/local/bin/*etcd* /usr/local/bin/.etcd /etc/systemd/system/etcd*'
   expect(await lab.on(1, `{ ${left}; } 2>/dev/null || :`)).toBe('')
+})
+
+test('docs/troubleshooting.md: the example creates an empty cluster where one has been', async () => {
+  await paste(firstCliExample('docs/troubleshooting.md')!)
+  expect(await statusOutputs()).toMatchObject({ healthy: 'true' })
+  expect(await etcdctl('get /greeting')).not.toContain('before-the')
 })
