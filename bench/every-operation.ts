@@ -41,9 +41,7 @@ const withPauses = async (lab: Lab, { downHost }: Step, work: () => Promise<Figu
   const figures = await work()
     .finally(() => sleep(AROUND_MS))
     .finally(stopAll)
-  const [all = 0, ...ones] = (await stopAll()).map(({ longestGap, lastGapMs }) =>
-    Math.max(longestGap.ms, lastGapMs),
-  )
+  const [all = 0, ...ones] = (await stopAll()).map(({ longestGap }) => longestGap.ms)
   return { ...figures, pauseMs: { all, one: Math.max(...ones) } }
 }
 

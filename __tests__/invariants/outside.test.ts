@@ -13,7 +13,6 @@ const writes = (who: string): readonly Acknowledged[] =>
   }))
 const written = (who: string): Written => ({
   acknowledged: writes(who),
-  lastGapMs: 0,
   failed: [],
   longestGap: { ms: 30, why: '' },
 })

@@ -1,6 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Lab } from '../../../lab/lab.js'
+import { shownLog } from '../../../lab/runner.js'
 
 /** Samples process lists and temporary files repeatedly during a run. */
 export interface SecretSampler {
@@ -69,8 +70,7 @@ export const secretsSeen = async (
   if (lines.length < 20) throw new Error('the secrets to look for are not there')
   const journals = await Promise.all(hosts.map((host) => lab.on(host, 'journalctl --no-pager -o cat')))
   const texts: readonly Seen[] = [
-    // The add-mask commands contain the secrets, but a runner does not show them.
-    [log.replace(/^::add-mask::.*$/gm, ''), 'the log'],
+    [shownLog({ log }), 'the log'],
     ...journals.map((text): Seen => [text, 'a journal']),
     ...sampler.seen,
   ]

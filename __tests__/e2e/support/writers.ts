@@ -12,10 +12,8 @@ export interface Written {
   readonly acknowledged: readonly Acknowledged[]
   /** The errors of writes that no endpoint acknowledged. */
   readonly failed: readonly string[]
-  /** The longest time between two acknowledgements, and the errors in between, if any. */
+  /** The longest time without an acknowledgement, up to the stop, and the errors in between, if any. */
   readonly longestGap: { readonly ms: number; readonly why: string }
-  /** The time from the last acknowledgement to the stop, which `longestGap` leaves out. */
-  readonly lastGapMs: number
 }
 
 export interface Writer {
@@ -87,7 +85,9 @@ export const startWriter = ({
       stoppedAt ??= performance.now()
       await loop
       for (const gateway of gateways) gateway.close()
-      return { acknowledged, failed, longestGap, lastGapMs: Math.max(0, stoppedAt - lastAt) }
+      if (stoppedAt - lastAt > longestGap.ms)
+        longestGap = { ms: stoppedAt - lastAt, why: failed.at(-1) ?? '' }
+      return { acknowledged, failed, longestGap }
     },
   }
 }
