@@ -145,7 +145,7 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
       ...(action && { action: resolve(action, 'action.yml') }),
       ...(without && { dist: await buildWithout(without, join(CACHE, `without-${without}`)) }),
     },
-    rejectsNoneArgs: action !== undefined && !(await acceptsNoneArgs(action)),
+    rejectsNone: action !== undefined && !(await acceptsNoneArgs(action)),
     linearizabilityChecker: join(CACHE, 'linearizable'),
     ignored: options.ignored,
     log: console.log,

@@ -17,8 +17,8 @@ export interface CampaignContext {
   readonly lab: Lab
   /** How the action is started. */
   readonly options: StartOptions
-  /** True for an action up to 1.3.0, which rejects `etcd-args: none`, and reads an omitted input as that. */
-  readonly rejectsNoneArgs: boolean
+  /** True for an action up to 1.3.0, which rejects `none` in `etcd-args` and `systemd-settings`. */
+  readonly rejectsNone: boolean
   /** The path of the binary that is built from linearizable/. */
   readonly linearizabilityChecker: string
   /** The checks of `IGNORABLE` whose failures are known and do not end a chain. */

@@ -48,7 +48,8 @@ const jobInputs = async (cluster: Cluster, { operation, inputs }: Job): Promise<
     ? all
     : all.filter(([input]) => SHARED_INPUTS.test(input))
   const merged: Record<string, string> = { ...Object.fromEntries(given), operation, ...inputs }
-  if (cluster.context.rejectsNoneArgs && merged['etcd-args'] === 'none') delete merged['etcd-args']
+  for (const input of cluster.context.rejectsNone ? ['etcd-args', 'systemd-settings'] : [])
+    if (merged[input] === 'none') delete merged[input]
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== ''))
 }
 
