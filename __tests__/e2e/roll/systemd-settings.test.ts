@@ -34,7 +34,7 @@ test('systemd-settings is rolled out, retained, rolled back, given to a new memb
     expect(failure).toContain(`${name} in systemd-settings has no effect, because ${dropIn}, line ${line}`)
   await cluster.lab.on(2, `rm ${dropIn}`)
 
-  const elsewhere = { 'etcd-args': '--log-outputs=stderr,/srv/logs/etcd.log', operation: 'plan' }
+  const elsewhere = { 'etcd-args': '--log-outputs=stderr,/srv/logs/etcd.log' }
   expect(failed(await go('', elsewhere)).failure).toContain('there is no /srv/logs')
 
   expect(failed(await go(BAD_SETTINGS)).failure).toContain('/srv/missing')
