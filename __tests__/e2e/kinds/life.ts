@@ -116,10 +116,14 @@ const outlivesItsRunner = async (): Promise<void> => {
 }
 
 const takesNewMember = async (): Promise<void> => {
-  const [first, second, third] = await memberIds()
-  await lab.command('wipe', '3')
+  const before = await memberIds()
+  // The backup that the next step restores is on only one host.
+  const lost = (await onAll(lab, 'ls /var/backups/etcd || true')).findLastIndex(
+    (names) => !names.includes(backup.name),
+  )
+  await lab.command('wipe', String(lost + 1))
   passed(await cluster.go('deploy'))
-  expect(await memberIds()).toEqual([first, second, expect.not.stringMatching(`^${third}$`)])
+  expect((await memberIds()).map((id, at) => id === before[at])).toEqual(before.map((_, at) => at !== lost))
   expect(await states()).toEqual(thrice('later'))
 }
 
