@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '772e88172871fac64135017fbadb91786016e22749ec90fb016bfbf711fabac8') throw new Error('etcd-deploy was updated during this run; run it again');

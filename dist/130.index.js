@@ -3640,6 +3640,7 @@ var rewrite_start = __webpack_require__(67208);
 
 
 
+
 const logDirectoryCheck = {
 	name: 'directories of log files',
 	blocks: ['bootstrap', 'restart'],
@@ -3655,8 +3656,9 @@ const logDirectoryCheck = {
 		const createdBySystemd = (0,rewrite_start/* valuesInEffect */.Tn)(['[Service]', ...lines].join('\n'), 'LogsDirectory')
 			.flatMap((list) => list.split(' '))
 			.map((name) => `/var/log/${name}`);
+		// The deploy itself creates the WAL directory and its parents.
 		return missing
-			.filter((directory) => !createdBySystemd.includes(directory))
+			.filter((directory) => !createdBySystemd.includes(directory) && !(0,paths/* isWithin */.UO)(layout.walDir, directory))
 			.map((directory) => ({
 			kind: 'file-missing',
 			problem: `there is no ${directory}, so etcd could not open the file in --log-outputs, and would not start`,
@@ -16426,4 +16428,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '36a9a3673ccd60dac683259ea5c824a0cd11a4cc123585ce32b578f56d6863d0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '772e88172871fac64135017fbadb91786016e22749ec90fb016bfbf711fabac8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6,6 +6,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart, parseUnit } from '../../../src/etcd/unit/parse-unit.js'
 import { inheritFrom } from '../../../src/etcd/unit/read-unit.js'
 import { renderMessage } from '../../../src/message.js'
+import { logDirectoryCheck } from '../../../src/plan/checks/log-directories.js'
 import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
@@ -246,6 +247,14 @@ describe('a log file in etcd-args', () => {
     ])('is accepted if systemd creates %s', (directory, settings) => {
       const desired = asking(settings, { 'etcd-args': `--log-outputs=stderr,${directory}/etcd.log` })
       expect(restarted(lacking(directory), desired)).toEqual(w.names)
+    })
+
+    it('is accepted if the deploy creates it for the WAL', () => {
+      const desired = { ...logging('/srv/wal/etcd.log'), layout: { ...w.desired.layout, walDir: '/srv/wal' } }
+      const observed = lacking('/srv/wal')
+      const work = { desired, observed, host: observed.hosts[0]!, tasks: new Set(['bootstrap'] as const) }
+      expect(logDirectoryCheck.find(work)).toEqual([])
+      expect(logDirectoryCheck.find({ ...work, desired: logging('/srv/wal/etcd.log') })).toHaveLength(1)
     })
 
     it('blocks nothing if the members stop logging there', () => {

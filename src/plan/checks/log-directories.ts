@@ -1,5 +1,6 @@
 /** Checks that etcd can open the log files in `etcd-args`. It exits if their directory is missing. */
 import { lastFlag } from '../../cluster/desired.js'
+import { isWithin } from '../../cluster/paths.js'
 import { logDirectories, logDirectoryLine } from '../../etcd/unit/log-files.js'
 import { valuesInEffect } from '../../etcd/unit/rewrite-start.js'
 import type { HostCheck } from './space.js'
@@ -20,8 +21,9 @@ export const logDirectoryCheck: HostCheck = {
     const createdBySystemd = valuesInEffect(['[Service]', ...lines].join('\n'), 'LogsDirectory')
       .flatMap((list) => list.split(' '))
       .map((name) => `/var/log/${name}`)
+    // The deploy itself creates the WAL directory and its parents.
     return missing
-      .filter((directory) => !createdBySystemd.includes(directory))
+      .filter((directory) => !createdBySystemd.includes(directory) && !isWithin(layout.walDir, directory))
       .map((directory) => ({
         kind: 'file-missing',
         problem: `there is no ${directory}, so etcd could not open the file in --log-outputs, and would not start`,
