@@ -3641,16 +3641,19 @@ var rewrite_start = __webpack_require__(67208);
 
 
 
+
 const logDirectoryCheck = {
 	name: 'directories of log files',
 	blocks: ['bootstrap', 'restart'],
 	find: ({ desired: { layout, etcd }, host: { missingLogDirectories = [], hasMemberData } }) => {
+		const { setsDirectories } = (0,layout_policy/* policyOf */.US)(layout);
 		// A member that joins an adopted cluster gets the directories of the member that it is copied from.
-		if (layout.adopted && !hasMemberData)
+		if (!setsDirectories && !hasMemberData)
 			return [];
 		const missing = (0,log_files/* logDirectories */.QL)(layout, (0,cluster_desired/* lastFlag */.p3)(etcd.args, 'log-outputs')).filter((directory) => missingLogDirectories.includes(directory));
+		// Our unit has these lines only in its sandbox, and our drop-in always has them.
 		const lines = [
-			...(layout.adopted || etcd.hardening ? missing.map(log_files/* logDirectoryLine */.er) : []),
+			...(etcd.hardening || !setsDirectories ? missing.map(log_files/* logDirectoryLine */.er) : []),
 			...(etcd.systemdSettings ?? []),
 		];
 		const createdBySystemd = (0,rewrite_start/* valuesInEffect */.Tn)(['[Service]', ...lines].join('\n'), 'LogsDirectory')
@@ -16428,4 +16431,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '772e88172871fac64135017fbadb91786016e22749ec90fb016bfbf711fabac8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cf55ec53f3401e750bbf2a019d99ce1db3a16f238d64ca749986c7a314ac6ce5') throw new Error('etcd-deploy was updated during this run; run it again');

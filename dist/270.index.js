@@ -45542,4 +45542,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '772e88172871fac64135017fbadb91786016e22749ec90fb016bfbf711fabac8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cf55ec53f3401e750bbf2a019d99ce1db3a16f238d64ca749986c7a314ac6ce5') throw new Error('etcd-deploy was updated during this run; run it again');
