@@ -17,8 +17,8 @@ import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
 import { HOSTS } from './desired-state.js'
 
-const USAGE = `usage: script/campaign [--minutes N] [--operations N] [--seed S | --replay CHAIN] [--only NAME,...]
-                       [--mixed] [--action DIR [--ignore NAME,...] | --without RULE] [--shorten N]
+const USAGE = `usage: script/campaign [--minutes N] [--operations N] [--seed S [--chain N] | --replay CHAIN] [--mixed]
+                       [--only NAME,...] [--action DIR [--ignore NAME,...] | --without RULE] [--shorten N]
        script/campaign --sum RESULT...`
 const ROOT = resolve(import.meta.dirname, '..')
 const CACHE = join(ROOT, '.cache/campaign')
@@ -31,6 +31,7 @@ const readOptions = () => {
       minutes: text,
       operations: text,
       seed: text,
+      chain: text,
       replay: text,
       action: text,
       only: text,
@@ -51,6 +52,8 @@ const readOptions = () => {
   if (![minutes, operations, shorten].every((number) => /^\d{1,5}$/.test(number)))
     throw new Error('--minutes, --operations and --shorten take whole numbers')
   if (!/^[\w.]{1,40}$/.test(seed)) throw new Error('a seed has up to 40 letters, digits and dots')
+  if (values.chain !== undefined && (!/^[1-9]\d{0,2}$/.test(values.chain) || !values.seed || values.replay))
+    throw new Error('--chain takes a number from 1 to 999, and needs --seed without --replay')
   const only = values.only?.split(',') ?? []
   if (only.some((name) => !ONLY_NAMES.includes(name)))
     throw new Error(`--only takes some of: ${ONLY_NAMES.join(', ')}`)
@@ -126,9 +129,9 @@ const acceptsNoneArgs = async (checkout: string): Promise<boolean> => {
 }
 
 const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
-  const { replay, action, without } = options
+  const { replay, action, without, chain: number } = options
   const replayed = replay && (await readJson<Chain>(replay))
-  const seed = replay ? `replay-${options.seed}` : options.seed
+  const seed = replay ? `replay-${options.seed}` : `${options.seed}${number ? `-${number}` : ''}`
   const checkout = action ?? bundleName()
   const product = without ? `${checkout} without ${without}` : checkout
   const context: CampaignContext = {
@@ -150,9 +153,9 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
     ignored: options.ignored,
     log: console.log,
   }
-  const chains = replayed
-    ? [replayed]
-    : generateChains(options.seed, mirroredReleases(context.lab), options.only)
+  const generated = generateChains(options.seed, mirroredReleases(context.lab), options.only)
+  const chosen = replayed || Array.from({ length: Number(number ?? 0) }, () => generated.next().value).at(-1)
+  const chains = chosen ? [chosen] : generated
   await mkdir(join(CACHE, seed), { recursive: true })
   const [outcomes, isTimeUp]: [Outcome[], () => boolean] = [[], deadlineAfter(options.minutes)]
   const isOver = (stepsOfChain = 0): boolean =>

@@ -9,6 +9,7 @@ import { isVersionChange } from './version-changes.js'
 export interface Result {
   /** The Git tree of `dist/`, or the checkout that was tested in its place. */
   readonly product: string
+  /** The seed, or the name of the one chain of it that ran. */
   readonly seed: string
   readonly outcomes: readonly Outcome[]
 }
@@ -51,7 +52,7 @@ const listItem = (text: string): string => `- ${text.replaceAll('\n', '\n  ')}`
 
 /** Lists the bundles in the order of `results`, each with its own count. */
 const bundleTable = (results: readonly Result[]): readonly string[] => [
-  '| bundle | seeds | operations | failures |',
+  '| bundle | seeds or chains | operations | failures |',
   '| --- | --- | --- | --- |',
   ...[...new Set(results.map(({ product }) => product))].map((product) => {
     const its = results.filter((result) => result.product === product)
