@@ -568,6 +568,7 @@ const observeExitReason = async (site, { service, process, deletedOpenFile, raft
 	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 
+var operations = __webpack_require__(10682);
 var log_files = __webpack_require__(20189);
 var entries = __webpack_require__(55158);
 ;// CONCATENATED MODULE: ./src/observe/log-directories.ts
@@ -575,19 +576,21 @@ var entries = __webpack_require__(55158);
 
 
 
-const observeMissingLogDirectories = ({ operation, etcd }, members) => Promise.all(members.map(async ({ site, host }) => {
-	if (operation !== 'deploy')
+
+const observeMissingLogDirectories = async ({ operation, etcd }, members) => {
+	if (operations/* OPERATIONS */.xb[operation].hosts !== 'all')
 		return [];
-	// Without `etcd-args`, a new member gets the flags of the others.
-	const others = host.hasMemberData ? [] : members.map((other) => (0,settings/* unitSettings */.Ys)(other.host));
-	const outputs = (0,cluster_desired/* lastFlag */.p3)(etcd.args, 'log-outputs') ?? others.map((one) => one?.value('log-outputs')).join();
-	const queries = (0,log_files/* logDirectories */.QL)(site.layout, outputs).map((path) => ({ kind: 'entry', path }));
-	const found = queries.length > 0 ? await (0,entries/* describePaths */.E9)(site, queries) : [];
-	return queries.map(({ path }) => path).filter((path) => !found.some((fact) => fact.path === path));
-}));
+	// Without `etcd-args`, a member keeps its flags, and a new member gets those of the others.
+	const present = members.map(({ host }) => (0,settings/* unitSettings */.Ys)(host)?.value('log-outputs'));
+	const outputs = [(0,cluster_desired/* lastFlag */.p3)(etcd.args, 'log-outputs'), ...present].join();
+	return Promise.all(members.map(async ({ site }) => {
+		const queries = (0,log_files/* logDirectories */.QL)(site.layout, outputs).map((path) => ({ kind: 'entry', path }));
+		const found = queries.length > 0 ? await (0,entries/* describePaths */.E9)(site, queries) : [];
+		return queries.map(({ path }) => path).filter((path) => !found.some((fact) => fact.path === path));
+	}));
+};
 
 var layout_policy = __webpack_require__(74133);
-var operations = __webpack_require__(10682);
 ;// CONCATENATED MODULE: ./src/host/resolve-names.ts
 
 
@@ -3636,43 +3639,63 @@ var checks_database = __webpack_require__(5792);
 var environment = __webpack_require__(42204);
 var log_files = __webpack_require__(20189);
 var rewrite_start = __webpack_require__(67208);
+var unit = __webpack_require__(6784);
+var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/checks/log-directories.ts
 
 
 
 
 
+
+
+
+
+const nextStart = ({ desired, host, tasks }) => {
+	const { unitText, nextStart: settings } = (0,installation/* installationOn */.ae)(host);
+	const requested = (0,cluster_desired/* lastFlag */.p3)(desired.etcd.args, 'log-outputs');
+	if ((0,layout_policy/* policyOf */.US)(desired.layout).setsDirectories) {
+		if (tasks.has('start'))
+			return { outputs: settings?.value('log-outputs'), unit: unitText };
+		const member = desired.members.find(({ name }) => name === host.member);
+		return { outputs: requested, unit: (0,unit/* wantedUnit */.uM)(desired, member) };
+	}
+	const dropIn = (0,log_files/* logDirectories */.QL)(desired.layout, requested).map(log_files/* logDirectoryLine */.er);
+	return {
+		// A member that joins an adopted cluster gets the directories of the member that it is copied from.
+		outputs: tasks.has('restart') && host.hasMemberData ? requested : undefined,
+		unit: [unitText, '[Service]', ...dropIn, ...(desired.etcd.systemdSettings ?? [])].join('\n'),
+	};
+};
 const logDirectoryCheck = {
 	name: 'directories of log files',
-	blocks: ['bootstrap', 'restart'],
-	find: ({ desired: { layout, etcd }, host: { missingLogDirectories = [], hasMemberData } }) => {
-		const { setsDirectories } = (0,layout_policy/* policyOf */.US)(layout);
-		// A member that joins an adopted cluster gets the directories of the member that it is copied from.
-		if (!setsDirectories && !hasMemberData)
+	blocks: ['bootstrap', 'restart', 'start', 'restore'],
+	find: (work) => {
+		const { missingLogDirectories = [], userExists } = work.host;
+		// A drop-in may create the directory, and a wrong refusal would keep a stopped member down.
+		if (missingLogDirectories.length === 0 || (0,installation/* foreignDropIns */.iD)(work.host).length > 0)
 			return [];
-		const missing = (0,log_files/* logDirectories */.QL)(layout, (0,cluster_desired/* lastFlag */.p3)(etcd.args, 'log-outputs')).filter((directory) => missingLogDirectories.includes(directory));
-		// Our unit has these lines only in its sandbox, and our drop-in always has them.
-		const lines = [
-			...(etcd.hardening || !setsDirectories ? missing.map(log_files/* logDirectoryLine */.er) : []),
-			...(etcd.systemdSettings ?? []),
-		];
-		const createdBySystemd = (0,rewrite_start/* valuesInEffect */.Tn)(['[Service]', ...lines].join('\n'), 'LogsDirectory')
+		const { layout } = work.desired;
+		const { outputs, unit } = nextStart(work);
+		const createdBySystemd = (0,rewrite_start/* valuesInEffect */.Tn)(unit, 'LogsDirectory')
 			.flatMap((list) => list.split(' '))
 			.map((name) => `/var/log/${name}`);
+		const user = layout.serviceUser;
+		const addUser = (0,findings/* when */.z)(!userExists && user !== 'root', (0,advised_command/* shell */.vf) `useradd --system --user-group ${user}`);
 		// The deploy itself creates the WAL directory and its parents.
-		return missing
+		return (0,log_files/* logDirectories */.QL)(layout, outputs)
+			.filter((directory) => missingLogDirectories.includes(directory))
 			.filter((directory) => !createdBySystemd.includes(directory) && !(0,paths/* isWithin */.UO)(layout.walDir, directory))
 			.map((directory) => ({
 			kind: 'file-missing',
 			problem: `there is no ${directory}, so etcd could not open the file in --log-outputs, and would not start`,
-			next: `create it there with the owner ${layout.serviceUser}, or log to another directory`,
+			next: `run ${(0,advised_command/* inSequence */.dp)(...addUser, (0,advised_command/* shell */.vf) `install -d -o ${user} ${directory}`)} there, or log to another directory`,
 		}));
 	},
 };
 
 var settings_environment = __webpack_require__(53903);
 var service_settings = __webpack_require__(63074);
-var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
 /*
  * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
@@ -10956,16 +10979,17 @@ var intermediate_targets = __webpack_require__(64581);
 var release_and_token = __webpack_require__(18860);
 var settings_block = __webpack_require__(93708);
 var message = __webpack_require__(9568);
+var installation = __webpack_require__(34321);
 ;// CONCATENATED MODULE: ./src/plan/warnings/missing-drop-ins.ts
 
 
 
-const foreignDropIns = ({ service: { dropIns = [] } }) => dropIns.filter((path) => !/etcd-deploy[^/]*$/.test(path));
+
 const hasSystemdSettings = ({ service }) => (0,settings_block/* systemdSettingsIn */.UI)(service.unit?.text ?? '').length > 0;
 const missingDropInWarnings = ({ etcd }, oldHosts, newHost) => {
-	const [first = [], ...others] = oldHosts.map(foreignDropIns);
+	const [first = [], ...others] = oldHosts.map(installation/* foreignDropIns */.iD);
 	// systemd lists no drop-ins of a service that has no unit yet, so the file may be there.
-	const missing = first.filter((path) => others.every((paths) => paths.includes(path)) && !foreignDropIns(newHost).includes(path));
+	const missing = first.filter((path) => others.every((paths) => paths.includes(path)) && !(0,installation/* foreignDropIns */.iD)(newHost).includes(path));
 	const lacksSettings = etcd.systemdSettings === undefined &&
 		oldHosts.length > 0 &&
 		oldHosts.every(hasSystemdSettings) &&
@@ -16431,4 +16455,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cf55ec53f3401e750bbf2a019d99ce1db3a16f238d64ca749986c7a314ac6ce5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ebab25e3a9b12b8029e3e864e5be61606e3cfae10efaf2da6a93e8271830a14b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -32134,7 +32134,8 @@ __webpack_require__.d(__webpack_exports__, {
 Ob: function() { return /* binding */ layoutOn; },
 U$: function() { return /* binding */ peerCaOn; },
 VP: function() { return /* binding */ nextStartFlags; },
-ae: function() { return /* binding */ installationOn; }
+ae: function() { return /* binding */ installationOn; },
+iD: function() { return /* binding */ foreignDropIns; }
 });
 var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
@@ -32198,6 +32199,7 @@ const installationOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3_
 const layoutOn = (host, observedAt) => (host && installationOn(host).foundLayout) ?? observedAt;
 const peerCaOn = (host) => installationOn(host).peerCa?.pem ?? '';
 const nextStartFlags = (host) => installationOn(host).nextStart?.knownFlags ?? [];
+const foreignDropIns = ({ service: { dropIns = [] } }) => dropIns.filter((path) => !/etcd-deploy[^/]*$/.test(path));
 
 
 /***/ }),
@@ -45542,4 +45544,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cf55ec53f3401e750bbf2a019d99ce1db3a16f238d64ca749986c7a314ac6ce5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ebab25e3a9b12b8029e3e864e5be61606e3cfae10efaf2da6a93e8271830a14b') throw new Error('etcd-deploy was updated during this run; run it again');

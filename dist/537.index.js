@@ -725,4 +725,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cf55ec53f3401e750bbf2a019d99ce1db3a16f238d64ca749986c7a314ac6ce5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ebab25e3a9b12b8029e3e864e5be61606e3cfae10efaf2da6a93e8271830a14b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -216,7 +216,7 @@ export interface HostObserved extends HostHistory {
   readonly environment?: EnvironmentFact
   /** The lines of its service's files that concern `systemd-settings`; absent unless that input is set. */
   readonly settingSources?: readonly EnvironmentRow[]
-  /** The directories of the log files in `etcd-args` that do not exist; absent if there are none. */
+  /** The directories of log files that do not exist; absent if there are none. */
   readonly missingLogDirectories?: readonly string[]
   /** The quota of a found member, which may come from a config file; absent if none is known. */
   readonly quotaBytes?: number

@@ -306,7 +306,10 @@ test('docs/uninstall.md: the examples stop etcd and remove its files', async () 
 })
 
 test('docs/troubleshooting.md: the example creates an empty cluster where one has been', async () => {
-  await paste(firstCliExample('docs/troubleshooting.md')!)
+  const example = firstCliExample('docs/troubleshooting.md')!
+  const withoutOption = example.trim().replace(' --cluster-state new', '')
+  expect(await paste(`${withoutOption} || echo "exit status $?"`)).toMatch(/cluster-state[^]*exit status 1/)
+  await paste(example)
   expect(await statusOutputs()).toMatchObject({ healthy: 'true' })
   expect(await etcdctl('get /greeting')).not.toContain('before-the')
 })

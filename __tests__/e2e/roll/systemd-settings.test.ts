@@ -35,7 +35,14 @@ test('systemd-settings is rolled out, retained, rolled back, given to a new memb
   await cluster.lab.on(2, `rm ${dropIn}`)
 
   const elsewhere = { 'etcd-args': '--log-outputs=stderr,/srv/logs/etcd.log' }
-  expect(failed(await go('', elsewhere)).failure).toContain('there is no /srv/logs')
+  const advice = 'install -d -o etcd /srv/logs'
+  expect(failed(await go('', elsewhere)).failure).toContain(advice)
+  await cluster.onAll(advice)
+  succeeded(await go('', elsewhere))
+  await cluster.lab.on(2, 'rm -r /srv/logs')
+  expect(failed(await go('', { operation: 'restart' })).failure).toContain('there is no /srv/logs')
+  await cluster.lab.on(2, advice)
+  succeeded(await go('', { 'etcd-args': `--log-outputs=stderr,${LOG}` }))
 
   expect(failed(await go(BAD_SETTINGS)).failure).toContain('/srv/missing')
   await expectOnAll(IN_EFFECT)

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { StartConfig } from '../../../src/etcd/unit/foreign-start.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
 import { applied, args, configured, expectEmpty, started, TO_36 } from '../../etcd/drop-in.fixture.js'
+import { findingsOf } from '../acts.js'
+import { finding } from '../findings.js'
+import * as w from '../fixtures.js'
+import { options, situation } from './plain-cluster.js'
 
 const FILE = 'stderr,/var/log/etcd/etcd.log'
 const LOGGING = args({ 'log-outputs': FILE })
@@ -29,6 +34,16 @@ describe('a log file in etcd-args of an adopted member', () => {
     const { units, ...rest } = applied(started('/bin/etcd --name a'), LOGGING)
     const without = units.map((file) => ({ ...file, text: file.text.replace('LogsDirectory=etcd\n', '') }))
     expectEmpty({ ...rest, units: without }, LOGGING)
+  })
+
+  it.each([
+    ['/var/log/etcd', []],
+    ['/srv/log', w.names.map((name) => finding('file-missing', name, '/srv/log'))],
+  ])('is refused for the missing directory %s unless the drop-in creates it', (directory, findings) => {
+    const flags = [{ name: 'log-outputs', value: `stderr,${directory}/etcd.log` }]
+    const [desired, observed] = situation({ etcd: { ...w.desired.etcd, args: flags } })
+    const hosts = observed.hosts.map((host) => ({ ...host, missingLogDirectories: [directory] }))
+    expect(findingsOf(makePlan(desired, { ...observed, hosts }, options))).toEqual(findings)
   })
 
   it('is made writable in another directory only if the unit has a sandbox', () => {

@@ -18,6 +18,8 @@ import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { finding } from '../findings.js'
 import * as w from '../fixtures.js'
+import { ALWAYS, planFor, RESTART } from '../restart/restart.fixture.js'
+import { cluster } from './fixtures.js'
 
 const MEMORY = 'Environment=GOMEMLIMIT=4GiB'
 const SETTINGS = `${MEMORY}\nNice=-5`
@@ -257,8 +259,44 @@ describe('a log file in etcd-args', () => {
       expect(logDirectoryCheck.find({ ...work, desired: logging('/srv/wal/etcd.log') })).toHaveLength(1)
     })
 
+    const SRV = '/srv/log/etcd.log'
+    const alreadyLogging = (file: string, service = {}) =>
+      withHosts(
+        { ...running((at) => unitOf(logging(file), at), service), cluster },
+        { missingLogDirectories: [file.replace('/etcd.log', '')] },
+      )
+
+    it('is refused if the flag is retained', () => {
+      expect(findingsOf(planOf(alreadyLogging(SRV), asking('Nice=1')))).toEqual(refusals('/srv/log'))
+    })
+
+    it.each([RESTART, ALWAYS])('is refused by $operation, which has no rollback', (desired) => {
+      expect(findingsOf(planFor(desired, {}, alreadyLogging(SRV)))).toEqual(refusals('/srv/log'))
+      expect(findingsOf(planFor(desired, {}, alreadyLogging(FILE)))).toEqual([])
+    })
+
+    it('is accepted if a drop-in may create it', () => {
+      const dropIns = ['/etc/systemd/system/etcd.service.d/logs.conf']
+      expect(findingsOf(planFor(RESTART, {}, alreadyLogging(SRV, { dropIns })))).toEqual([])
+    })
+
+    it.each([
+      [true, 'run install -d -o etcd /srv/log there'],
+      [false, 'run useradd --system --user-group etcd && install -d -o etcd /srv/log there'],
+    ])('has advice that works if the existence of the user is %s', (userExists, advice) => {
+      const observed = withHosts(lacking('/srv/log'), { userExists })
+      const tasks = new Set(['bootstrap'] as const)
+      const [found] = logDirectoryCheck.find({
+        desired: logging(SRV),
+        observed,
+        host: observed.hosts[0]!,
+        tasks,
+      })
+      expect(found?.next).toContain(advice)
+    })
+
     it('blocks nothing if the members stop logging there', () => {
-      expect(restarted(lacking('/srv/log'), logging(FILE))).toEqual(w.names)
+      expect(restarted(alreadyLogging(SRV), logging(FILE))).toEqual(w.names)
     })
   })
 

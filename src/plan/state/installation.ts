@@ -107,3 +107,7 @@ export const peerCaOn = (host: HostObserved): string => installationOn(host).pee
 /** Returns the settings of a member's next start whose values are known. */
 export const nextStartFlags = (host: HostObserved): readonly EtcdFlag[] =>
   installationOn(host).nextStart?.knownFlags ?? []
+
+/** Returns the paths of the service's drop-ins that etcd-deploy did not write. */
+export const foreignDropIns = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
+  dropIns.filter((path) => !/etcd-deploy[^/]*$/.test(path))

@@ -4,9 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { systemdSettingsIn } from '../../etcd/unit/settings-block.js'
 import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
-
-const foreignDropIns = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
-  dropIns.filter((path) => !/etcd-deploy[^/]*$/.test(path))
+import { foreignDropIns } from '../state/installation.js'
 
 const hasSystemdSettings = ({ service }: HostObserved): boolean =>
   systemdSettingsIn(service.unit?.text ?? '').length > 0
