@@ -39,14 +39,18 @@ const addLearner = async (target: Target): Promise<string> => {
 testFaults(
   DATABASE_FAULTS,
   {
-    diverged: async ({ etcdctl, onFollower }) => {
+    diverged: async ({ etcdctl, onFollower, follower }) => {
       await etcdctl('put balance 1-in-the-account')
       // bbolt has no checksums of values, and etcd sees the change through its memory map.
-      const overwrite = (digit: number) =>
-        onFollower(`grep -q in-the-account ${DATABASE}
+      const overwrite = async (digit: number) => {
+        await onFollower(`grep -q in-the-account ${DATABASE}
           for at in $(grep -abo '.-in-the-account' ${DATABASE} | cut -d: -f1); do
             printf ${digit} | dd of=${DATABASE} bs=1 seek=$at conv=notrunc
           done`)
+        // Until its next commit, etcd may read a small bucket from a copy.
+        await etcdctl('put commit now')
+        expect(await etcdctl('get balance', follower)).toContain(`${digit}-in-the-account`)
+      }
       await vi.waitFor(() => overwrite(2), SETTLE)
       // The majority can be wrong too, so the finding blames no member.
       return { hosts: [], says: /snapshot/, fix: () => overwrite(1) }
