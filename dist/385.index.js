@@ -2566,4 +2566,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ebab25e3a9b12b8029e3e864e5be61606e3cfae10efaf2da6a93e8271830a14b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4e98a2273ab57a9aa2b45aa196b62e23860861578bcab43b3cbfdac647298d6d') throw new Error('etcd-deploy was updated during this run; run it again');

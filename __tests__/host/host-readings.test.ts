@@ -309,6 +309,12 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     expect((await read()).disks).toMatchObject({ ok: true, value: [{ usedFor: 'data' }, { usedFor: 'wal' }] })
   })
 
+  it('include the disks if systemd has yet to execute etcd, as in a crash loop', async (context) => {
+    const { unit, read } = await holder(context, { flags: [], opens: '; printf "(etcd)" >/proc/$$/comm' })
+    unit(`ExecStart={ path=/bin/etcd ; argv[]=/bin/etcd --data-dir=${tmpdir()} ; pid=1 }`)
+    expect((await read()).disks).toMatchObject({ ok: true, value: [{ usedFor: 'data', path: tmpdir() }] })
+  })
+
   it('report a suspended process', async (context) => {
     const { read, child } = await holder(context)
     expect((await read()).process).toEqual(ok({ pid: child.pid, serviceName: 'no-such-etcd' }))

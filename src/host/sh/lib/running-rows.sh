@@ -15,6 +15,9 @@ case $service in pid:*) pid=${service#pid:} ;; esac
 # If the cgroup has exactly one process, that is the main process. Otherwise ask systemd.
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$service.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
+# Until systemd executes etcd, the process has this name and none of etcd's settings. A crash loop can spend
+# most of its time there (systemd's src/core/exec-invoke.c, rename_process_from_path).
+read -r line 2>/dev/null <"/proc/$pid/comm" && case $line in \(*\) | systemd | systemd-executo) pid=0 ;; esac
 . lib/base64-file.sh
 [ ! -f "$unit_path" ] || { read -r line <"$unit_path"; printf 'heading\t%s\n' "$line"; }
 [ ! -f "$certificate_path" ] || { printf 'certificate\t' && print_base64 262144 "$certificate_path"; }
