@@ -49,10 +49,10 @@ for (const isNewest of [true, false]) {
       test('logs in on the hosts only for the commands that need it', async () => {
         const { result, logins } = await countLogins(() => cluster.check('hosts'))
         passed(result)
-        // The read and the keys. In 3.5.30 also the status, and its etcdctl logs in twice for both. Those
+        // The read and the keys. In 3.5.30 also the status, for which its etcdctl logs in twice. Those
         // logins are raft entries. A follower that answers after the leader then seems to be ahead of it, and
         // the data comparison asks every member for its status once more.
-        const counts = version === VERSION ? [5, 7] : [2]
+        const counts = version === VERSION ? [4, 6] : [2]
         expect(counts.map((count) => MEMBER_HOSTS.map(() => count))).toContainEqual(logins)
       })
 
