@@ -1008,4 +1008,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4e98a2273ab57a9aa2b45aa196b62e23860861578bcab43b3cbfdac647298d6d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '427c0a17203ef28f297cc90341f54608e839fe0535979679ccc72ef3955d1b8a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -388,6 +388,8 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
       const { caFiles } = await read()
       const writtenMs = (caFiles?.ok ? caFiles.value.etcdStartedAt.getTime() : NaN) + 1500
       stub('stat', `echo ${(writtenMs / 1000).toFixed(9)}`)
+      // Like the date of uutils 0.0.30, this one drops the fraction of the time that it reads.
+      stub('date', `/bin/date "$@" | sed 's/\\.[0-9]*$/.000000000/'`)
       const ready = new Date(writtenMs + offsetMs).toISOString().replace('T', ' ').replace('Z', '000 UTC')
       unit(`Type=${type}`, `ActiveEnterTimestamp=Sat ${ready}`)
       expect((await read()).caFiles).toMatchObject(ok({ newer, wasWritten: newer.length > 0 }))

@@ -12,7 +12,9 @@ if [ -n "${start_epoch-}" ]; then
   ready=$(timeout 4 systemctl show --timestamp=us+utc -p Type,ActiveEnterTimestamp -- "$service.service" 2>/dev/null </dev/null)
   case $ready in *Type=notify*) ready=${ready#*ActiveEnterTimestamp=* } ;; *) ready= ;; esac
   case $ready in *.*\ UTC*)
-    ready=$(date -u -d "${ready%% UTC*}" +%s.%N 2>/dev/null) &&
+    # The date of uutils drops the fraction, so the microseconds are taken from systemd's text.
+    ready=${ready%% UTC*}
+    ready=$(date -u -d "${ready%.*}" +%s 2>/dev/null).${ready##*.}000 &&
       [ "${ready%.*}" -ge "$start_epoch" ] && [ "${ready%.*}" -le "${loaded_by%.*}" ] && loaded_by=$ready ;;
   esac
   printf 'loaded-by\t%s\n' "$loaded_by"
