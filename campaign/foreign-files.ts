@@ -8,9 +8,11 @@ import { assertNone } from './violations.js'
 /** By path, a text that changes with the content of the file. */
 export type Inventory = ReadonlyMap<string, string>
 
+const KUBELET_FILES = CA_DIRS.map((dir) => `${dir}/kubelet.pem`)
+
 /** Files of other programs, in the directories that a chain's runs write to and clean up. */
 const NEIGHBORS = [
-  ...CA_DIRS.map((dir) => `${dir}/kubelet.pem`),
+  ...KUBELET_FILES,
   '/opt/kube/bin/kubectl',
   '/opt/other/bin/etcd-helper',
   '/etc/systemd/system/etcd-backup.service',
@@ -65,6 +67,15 @@ export const acceptChanges = async (
   })
   cluster.foreignFiles.set(host, new Map(files))
 }
+
+/** Removes Kubernetes from the hosts. The action refuses to change a CA file that it shares. */
+export const removeKubernetes = (cluster: Cluster): Promise<unknown> =>
+  Promise.all(
+    HOSTS.map(async (host) => {
+      await cluster.lab.on(host, `rm -f ${KUBELET_FILES.join(' ')} && sync`)
+      await acceptChanges(cluster, host, KUBELET_FILES)
+    }),
+  )
 
 /**
  * Returns the recorded files whose content is gone. A run may rename a file to `NAME.replaced`, or keep it in

@@ -5,7 +5,7 @@ import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
 import type { Backup, Cluster } from './cluster.js'
 import { prefixRange, headerOf } from './etcd.js'
 import { checkWithFaultPair } from './fault-pairs.js'
-import { recordForeignFiles } from './foreign-files.js'
+import { recordForeignFiles, removeKubernetes } from './foreign-files.js'
 import { TOOL_EVENTS } from './other-tools.js'
 import { Violation } from './violations.js'
 import { eventually, loseData, reinstall, mirroredReleases, removeDependent } from './hosts.js'
@@ -187,6 +187,7 @@ const EVENTS = {
     fits: hasOwnLayout,
     allows: 'others',
     begin: async (cluster, random) => {
+      await removeKubernetes(cluster)
       cluster.desired = withInputs(cluster.desired, {
         ...(await cluster.newAuthority()),
         'ca-rotation': 'finish',
