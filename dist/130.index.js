@@ -6394,6 +6394,7 @@ var surplus_members = __webpack_require__(76481);
 var text_diff = __webpack_require__(29529);
 var differences_unit = __webpack_require__(6784);
 var downtime = __webpack_require__(68578);
+var raft_snapshots = __webpack_require__(55310);
 var planned_work = __webpack_require__(32459);
 var planners = __webpack_require__(27191);
 var database = __webpack_require__(20460);
@@ -6403,6 +6404,7 @@ var release_and_token = __webpack_require__(18860);
 var plan_members = __webpack_require__(79708);
 var membership_change = __webpack_require__(93956);
 ;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
+
 
 
 
@@ -6523,6 +6525,10 @@ const planDataMoves = (desired, observed, dataMoves) => {
 			requestedVersion: '',
 		}),
 		...notInHostsDuringMoveFindings(desired, observed, cluster),
+		...(0,raft_snapshots/* outdatedListRiskFindings */.IR)(desired, observed, namesToStop, DEPLOY_WITH_OLD_DIRECTORIES).map((finding) => ({
+			...finding,
+			next: `${finding.next}, and move the data after that`,
+		})),
 		...(0,downtime/* downtimeFindings */.C)(desired.roll, {
 			members: namesToStop,
 			voters: (0,answers/* countVoters */.Tu)(cluster.members),
@@ -6712,7 +6718,6 @@ const withDataInUnitDirectories = (observed) => ({
 var der = __webpack_require__(52787);
 var change_quorum = __webpack_require__(23623);
 var differences_differences = __webpack_require__(30612);
-var raft_snapshots = __webpack_require__(55310);
 var stages_change = __webpack_require__(58699);
 var snapshot_host = __webpack_require__(5878);
 var adopted = __webpack_require__(56266);
@@ -7619,8 +7624,6 @@ const clusterStateFindings = (desired, observed) => [
 ];
 const restartBlockers = (desired, observed, toRestart, now) => {
 	const { members, roll, reboot, operation } = desired;
-	const neededSnapshots = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-	const obstacle = neededSnapshots?.atRisk.some((name) => toRestart.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
 	// A member that is down is reported elsewhere, and has no process to compare its files with.
 	const runningNames = observed.hosts.flatMap(({ member, process }) => process && toRestart.includes(member) ? member : []);
 	return [
@@ -7636,15 +7639,7 @@ const restartBlockers = (desired, observed, toRestart, now) => {
 			problem: 'its database holds 80 % or more of its quota',
 			...sizes/* NEAR_QUOTA_ADVICE */.zx,
 		})),
-		...(obstacle
-			? [
-				{
-					...obstacle,
-					kind: 'raft-snapshots-needed',
-					problem: `${obstacle.problem}; and ${neededSnapshots?.reason}`,
-				},
-			]
-			: []),
+		...(0,raft_snapshots/* outdatedListRiskFindings */.IR)(desired, observed, toRestart, plan_plan/* DEPLOY_FIRST_ADVICE */.kN),
 		...(0,downtime/* downtimeFindings */.C)(roll, {
 			members: toRestart,
 			voters: members.length,
@@ -16455,4 +16450,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427c0a17203ef28f297cc90341f54608e839fe0535979679ccc72ef3955d1b8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7ab1172a1f0f64c4fc05e8130f642289fbe3734c1ced79c0d4f36a2034cf51cd') throw new Error('etcd-deploy was updated during this run; run it again');

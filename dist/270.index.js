@@ -10590,7 +10590,7 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 		const finding = { kind: 'raft', members: [member], ...(0,health_finding/* memberCause */.Of)(member, description) };
 		if (agreesWithList === 'no')
 			return { ...finding, severity: 'error', ...raft_members/* OUTDATED_LIST_STEP */.dk };
-		const next = 'to prevent that, run deploy before you restart it';
+		const next = 'to prevent that, run deploy before you restart it, and complete any paused upgrade';
 		return agreesWithList === 'until-restart'
 			? { ...finding, severity: 'warning', next, nextRun: (0,failure/* advisedRun */.oF)('deploy') }
 			: [];
@@ -29816,6 +29816,7 @@ const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 __webpack_require__.d(__webpack_exports__, {
+IR: function() { return /* binding */ outdatedListRiskFindings; },
 LS: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.LS; },
 Oh: function() { return /* binding */ raftSnapshotsNeeded; },
 SS: function() { return /* binding */ snapshotObstacle; },
@@ -29911,7 +29912,8 @@ const snapshotObstacle = (desired, observed) => {
 			kind: 'mixed-minors',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...otherMinors.map(({ member }) => member)),
 			problem: 'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
-			next: 'finish the upgrade first, without any other change',
+			next: 'complete the upgrade first',
+			advice: { set: { version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .highestVersion */ .t)(statuses.map(({ version }) => version)), 'stop-after': '' } },
 		};
 	}
 	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_8__/* .enabledDowngradeFindings */ .V7)(observed)[0];
@@ -29929,6 +29931,21 @@ const oldWalPrecaution = (desired, observed, upgrade) => {
 };
 const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
 const snapshotsMustWait = (desired, observed) => raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined;
+const outdatedListRiskFindings = (desired, observed, names, firstRun) => {
+	const need = raftSnapshotsNeeded(observed);
+	const obstacle = need?.atRisk.some((name) => names.includes(name)) && snapshotObstacle(desired, observed);
+	if (!need || !obstacle)
+		return [];
+	const { problem, advice } = obstacle;
+	return [
+		{
+			...obstacle,
+			kind: 'raft-snapshots-needed',
+			problem: `${problem}; and ${need.reason}`,
+			...(advice && firstRun && { advice: { ...firstRun, set: { ...advice.set, ...firstRun.set } } }),
+		},
+	];
+};
 const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	const unlimited = { changes, findings: [], notes: [], warnings: [] };
 	const need = raftSnapshotsNeeded(observed);
@@ -29936,23 +29953,23 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	if (need === undefined || obstacle === undefined)
 		return unlimited;
 	const restarted = changes.filter(({ restartCauses }) => restartCauses.size > 0);
-	const running = restarted.filter(({ down }) => !down);
-	// One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
-	const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name));
-	if (!restartsMemberAtRisk || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(desired.release.version)) {
+	const endsOnAffected = ({ keepsVersion, version }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(keepsVersion ? version : desired.release.version);
+	// One more restart is harmless for members that leave 3.6.
+	const names = restarted.flatMap((change) => !change.down && endsOnAffected(change) ? change.member.name : []);
+	const findings = outdatedListRiskFindings(desired, observed, names);
+	if (findings.length === 0)
 		return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] };
-	}
-	if (running.length === restarted.length) {
-		const { about, problem, next } = obstacle;
-		return {
-			...unlimited,
-			findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${need.reason}`, next }],
-		};
-	}
+	const older = changes.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version));
+	const completesUpgrade = obstacle.kind === 'mixed-minors' && older.every(({ member }) => names.includes(member.name));
+	const first = completesUpgrade ? older : restarted.filter(({ down }) => down);
+	if (first.length === 0)
+		return { ...unlimited, findings };
 	return {
 		...unlimited,
-		changes: changes.map((change) => change.down ? change : { ...change, restartCauses: new Map(), unitFiles: [] }),
-		notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
+		changes: changes.map((change) => first.includes(change) ? change : { ...change, restartCauses: new Map(), unitFiles: [] }),
+		notes: [
+			`the others are restarted once all members ${completesUpgrade ? 'run 3.6' : 'are up'} and have saved a raft snapshot`,
+		],
 	};
 };
 
@@ -45544,4 +45561,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427c0a17203ef28f297cc90341f54608e839fe0535979679ccc72ef3955d1b8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7ab1172a1f0f64c4fc05e8130f642289fbe3734c1ced79c0d4f36a2034cf51cd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -725,4 +725,4 @@ const lostQuorumAdvice = async ({ desired, startedAt, progress: { hostsDenyingLo
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '427c0a17203ef28f297cc90341f54608e839fe0535979679ccc72ef3955d1b8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7ab1172a1f0f64c4fc05e8130f642289fbe3734c1ced79c0d4f36a2034cf51cd') throw new Error('etcd-deploy was updated during this run; run it again');

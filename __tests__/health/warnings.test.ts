@@ -102,7 +102,7 @@ it('a health check warns about a stale raft snapshot, and about a downgrade that
     { member: 'etcd-2', works: 'no', says: 'uses an outdated member list' },
   ] as const
   expect(warnings({ raftMismatches: atOdds }, withStatus(0, { downgradeTo: '3.5.0' }))).toEqual([
-    'etcd-1 would come back with old members: to prevent that, run deploy before you restart it',
+    'etcd-1 would come back with old members: to prevent that, run deploy before you restart it, and complete any paused upgrade',
     expect.stringMatching(
       /downgrade to etcd 3\.5\.0 is enabled, and the cluster accepts no new members .* etcdctl downgrade cancel/,
     ),

@@ -4,6 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { computeClusterId } from '../../../src/etcd/storage/data.js'
+import type { AdvisedRun } from '../../../src/failure.js'
 import { renderMessage } from '../../../src/message.js'
 import { checkTrust } from '../../../src/plan/certificates/trust.js'
 import { memberChange } from '../../../src/plan/change/member.js'
@@ -17,6 +18,7 @@ import { running } from '../change/fixtures.js'
 import { expectWording } from '../findings.js'
 import { planOf, rows, stopped, toldBy, observedCluster } from '../members/fixtures.js'
 import * as w from '../fixtures.js'
+import { planFor, RESTART } from '../restart/restart.fixture.js'
 
 const NOW = raftMembersOf(rows)
 const OLD = { voters: [rows[0]!.id, rows[1]!.id, 'c'], learners: [] }
@@ -166,6 +168,44 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toContain('roll: 3')
     expect(readyOf(plan).steps).toHaveLength(2)
+  })
+})
+
+describe('a paused upgrade whose first member would restart with an outdated member list', () => {
+  const [OLD_VERSION, NEW_VERSION] = ['3.5.33', w.desired.release.version]
+  const mixed = running(NEW_VERSION, OLD_VERSION, OLD_VERSION)
+  const paused: Observed = {
+    ...mixed,
+    hosts: mixed.hosts.map((host, at) => (at === 0 ? { ...host, ...UNTIL_RESTART } : host)),
+    upgrade: { v2: w.names.map((member) => ({ member, kind: 'none', reason: '' })) },
+  }
+  const inVersion = (version: string) => ({ release: { ...w.desired.release, version } })
+  const MOVE = { layout: { ...w.desired.layout, dataDir: '/data/etcd' }, moveData: true }
+  const COMPLETE = { version: NEW_VERSION, 'stop-after': '' }
+
+  it.each<[string, Partial<Desired>, AdvisedRun]>([
+    ['a setting without version', { ...RESTARTS, ...inVersion('') }, { set: COMPLETE }],
+    ['a data move', MOVE, { set: COMPLETE, asBefore: ['data-dir', 'wal-dir'], isFirst: true }],
+  ])('refuses %s, and advises completing the upgrade', (_, inputs, advice) => {
+    expect(findingsOf(planOf(paused, inputs))).toMatchObject([{ kind: 'raft-snapshots-needed', advice }])
+  })
+
+  it('refuses the restart operation, and advises completing the upgrade', () => {
+    const advice = { set: { ...COMPLETE, operation: 'deploy' }, isFirst: true }
+    expect(findingsOf(planFor(RESTART, {}, paused))).toMatchObject([
+      { kind: 'raft-snapshots-needed', advice },
+    ])
+  })
+
+  it('restarts that member only after the others are upgraded and all have saved a snapshot', () => {
+    const order = allStages(readyOf(planOf(paused, RESTARTS)))
+      .filter(({ kind }) => /^roll$|save-snapshots/.test(kind))
+      .map(({ kind, items }) => (kind === 'roll' ? items.map(({ member }) => member).toSorted() : 'save'))
+    expect(order).toEqual([w.names.slice(1), 'save', w.names.slice(0, 1)])
+  })
+
+  it('lets that member go back to the old version', () => {
+    expect(toldBy(planOf(paused, inVersion(OLD_VERSION)))).toContain('roll: 1')
   })
 })
 

@@ -92,7 +92,7 @@ export const RAFT_MEMBERS = clusterRule({
     mismatches.flatMap(({ member, works: agreesWithList, says: description }): HealthFinding | [] => {
       const finding = { kind: 'raft', members: [member], ...memberCause(member, description) } as const
       if (agreesWithList === 'no') return { ...finding, severity: 'error', ...OUTDATED_LIST_STEP }
-      const next = 'to prevent that, run deploy before you restart it'
+      const next = 'to prevent that, run deploy before you restart it, and complete any paused upgrade'
       return agreesWithList === 'until-restart'
         ? { ...finding, severity: 'warning', next, nextRun: advisedRun('deploy') }
         : []

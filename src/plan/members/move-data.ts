@@ -26,6 +26,7 @@ import { unitForExistingMember } from '../differences/unit.js'
 import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
 import { clusterSummary, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
+import { outdatedListRiskFindings } from '../release/raft-snapshots.js'
 import { NO_WORK, type MemberDataMove } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { largestDatabase } from '../state/database.js'
@@ -167,6 +168,12 @@ export const planDataMoves = (
       requestedVersion: '',
     }),
     ...notInHostsDuringMoveFindings(desired, observed, cluster),
+    ...outdatedListRiskFindings(desired, observed, namesToStop, DEPLOY_WITH_OLD_DIRECTORIES).map(
+      (finding) => ({
+        ...finding,
+        next: `${finding.next}, and move the data after that`,
+      }),
+    ),
     ...downtimeFindings(desired.roll, {
       members: namesToStop,
       voters: countVoters(cluster.members),

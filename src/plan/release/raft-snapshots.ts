@@ -7,11 +7,12 @@ import {
   raftMembersOf,
   judgeRaftAgreement,
 } from '../../cluster/status/raft-members.js'
-import { minorOf } from '../../cluster/version.js'
+import { highestVersion, minorOf } from '../../cluster/version.js'
 import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { MINOR_UPGRADES, oldWalObstacle } from '../../etcd/releases/upgrade-rules.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { computeClusterId } from '../../etcd/storage/data.js'
+import type { AdvisedRun } from '../../failure.js'
 import type { MemberChange } from '../changes.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { when } from '../findings.js'
@@ -117,7 +118,8 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
       about: aboutMembers(...otherMinors.map(({ member }) => member)),
       problem:
         'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
-      next: 'finish the upgrade first, without any other change',
+      next: 'complete the upgrade first',
+      advice: { set: { version: highestVersion(statuses.map(({ version }) => version))!, 'stop-after': '' } },
     }
   }
   return enabledDowngradeFindings(observed)[0]
@@ -158,6 +160,30 @@ export const describeSnapshotObstacle = (
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
   raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
 
+/**
+ * Reports that starting these running members again on 3.6 would bring back an old member list. Every plan that
+ * restarts members must ask this. `firstRun` turns the advised deploy into a run before the refused one.
+ */
+export const outdatedListRiskFindings = (
+  desired: Desired,
+  observed: Observed,
+  names: readonly string[],
+  firstRun?: AdvisedRun,
+): readonly Finding[] => {
+  const need = raftSnapshotsNeeded(observed)
+  const obstacle = need?.atRisk.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
+  if (!need || !obstacle) return []
+  const { problem, advice } = obstacle
+  return [
+    {
+      ...obstacle,
+      kind: 'raft-snapshots-needed',
+      problem: `${problem}; and ${need.reason}`,
+      ...(advice && firstRun && { advice: { ...firstRun, set: { ...advice.set, ...firstRun.set } } }),
+    },
+  ]
+}
+
 export interface SnapshotLimitedChanges {
   /** The changes that may be made now. */
   readonly changes: readonly MemberChange[]
@@ -169,8 +195,8 @@ export interface SnapshotLimitedChanges {
 
 /**
  * Limits restarts while raft snapshots are needed and cannot be saved. If a planned restart would bring back
- * an old member list, only members that are down are restarted; if none is down, a finding blocks the step.
- * If no restart would bring it back, all changes stay, with a warning.
+ * an old member list, only the restarts that may let members save one stay; without any, a finding blocks the
+ * step. If no restart would bring it back, all changes stay, with a warning.
  */
 export const limitChangesUntilRaftSnapshots = (
   desired: Desired,
@@ -182,24 +208,26 @@ export const limitChangesUntilRaftSnapshots = (
   const obstacle = need && snapshotObstacle(desired, observed)
   if (need === undefined || obstacle === undefined) return unlimited
   const restarted = changes.filter(({ restartCauses }) => restartCauses.size > 0)
-  const running = restarted.filter(({ down }) => !down)
-  // One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
-  const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name))
-  if (!restartsMemberAtRisk || !hasStaleRaftBug(desired.release.version)) {
-    return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] }
-  }
-  if (running.length === restarted.length) {
-    const { about, problem, next } = obstacle
-    return {
-      ...unlimited,
-      findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${need.reason}`, next }],
-    }
-  }
+  const endsOnAffected = ({ keepsVersion, version }: MemberChange): boolean =>
+    hasStaleRaftBug(keepsVersion ? version : desired.release.version)
+  // One more restart is harmless for members that leave 3.6.
+  const names = restarted.flatMap((change) =>
+    !change.down && endsOnAffected(change) ? change.member.name : [],
+  )
+  const findings = outdatedListRiskFindings(desired, observed, names)
+  if (findings.length === 0) return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] }
+  const older = changes.filter(({ version }) => !hasStaleRaftBug(version))
+  const completesUpgrade =
+    obstacle.kind === 'mixed-minors' && older.every(({ member }) => names.includes(member.name))
+  const first = completesUpgrade ? older : restarted.filter(({ down }) => down)
+  if (first.length === 0) return { ...unlimited, findings }
   return {
     ...unlimited,
     changes: changes.map((change) =>
-      change.down ? change : { ...change, restartCauses: new Map(), unitFiles: [] },
+      first.includes(change) ? change : { ...change, restartCauses: new Map(), unitFiles: [] },
     ),
-    notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
+    notes: [
+      `the others are restarted once all members ${completesUpgrade ? 'run 3.6' : 'are up'} and have saved a raft snapshot`,
+    ],
   }
 }

@@ -19,8 +19,20 @@ import { linkFindings } from '../checks/links.js'
 import { wholeClusterFindings } from '../data/defrag.js'
 import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
-import { aboutMembers, type Finding, type Plan, type QuorumPlan, subjectName } from '../plan.js'
-import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../release/raft-snapshots.js'
+import {
+  aboutMembers,
+  DEPLOY_FIRST_ADVICE,
+  type Finding,
+  type Plan,
+  type QuorumPlan,
+  subjectName,
+} from '../plan.js'
+import {
+  describeSnapshotObstacle,
+  outdatedListRiskFindings,
+  raftSnapshotsNeeded,
+  snapshotObstacle,
+} from '../release/raft-snapshots.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
@@ -139,9 +151,6 @@ const restartBlockers = (
   now: Date,
 ): readonly Finding[] => {
   const { members, roll, reboot, operation } = desired
-  const neededSnapshots = raftSnapshotsNeeded(observed)
-  const obstacle =
-    neededSnapshots?.atRisk.some((name) => toRestart.includes(name)) && snapshotObstacle(desired, observed)
   // A member that is down is reported elsewhere, and has no process to compare its files with.
   const runningNames = observed.hosts.flatMap(({ member, process }) =>
     process && toRestart.includes(member) ? member : [],
@@ -166,15 +175,7 @@ const restartBlockers = (
       problem: 'its database holds 80 % or more of its quota',
       ...NEAR_QUOTA_ADVICE,
     })),
-    ...(obstacle
-      ? [
-          {
-            ...obstacle,
-            kind: 'raft-snapshots-needed' as const,
-            problem: `${obstacle.problem}; and ${neededSnapshots?.reason}`,
-          },
-        ]
-      : []),
+    ...outdatedListRiskFindings(desired, observed, toRestart, DEPLOY_FIRST_ADVICE),
     ...downtimeFindings(roll, {
       members: toRestart,
       voters: members.length,
