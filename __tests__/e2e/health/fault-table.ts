@@ -182,7 +182,8 @@ export const NETWORK_FAULTS = {
     title: 'A wrong MTU blocks writes, but not reads',
     ...everywhere({ errors: ['latency'] }),
     withoutRoot: { unchecked: ['writes'] },
-    sideEffects: FAILING_REQUESTS,
+    // The blocked connections time out after a while, and a TLS handshake needs large packets too.
+    sideEffects: ['peer-link', ...FAILING_REQUESTS],
     clientsLose: ['write'],
   },
   peerPortClosed: {

@@ -110,7 +110,10 @@ export const NETWORK_INJECTIONS: Injections<keyof typeof NETWORK_FAULTS> = {
     await sleep(PARTITION_MS)
     return {
       hosts: 'any',
-      says: new RegExp(`${name(follower)} cannot open new connections.*to ${name(leader)}.*routes`),
+      // The second wording applies once etcd has noticed that the connection is dead.
+      says: new RegExp(
+        `${name(follower)} (?:cannot open new connections.*|has no outgoing connection )to ${name(leader)}.*routes`,
+      ),
       fix: () => route('del').then(() => waitForPeerConnections(lab, hosts)),
     }
   },
