@@ -2617,7 +2617,7 @@ var known_changes = __webpack_require__(7726);
 var risks = __webpack_require__(49689);
 var change_member = __webpack_require__(74080);
 var quorum = __webpack_require__(23623);
-var rollout = __webpack_require__(42185);
+var change_rollout = __webpack_require__(42185);
 var summary = __webpack_require__(66844);
 ;// CONCATENATED MODULE: ./src/plan/change/change.ts
 
@@ -2687,7 +2687,7 @@ const planWithoutChanges = (assessment, { stages, units }) => {
 const planChange = (desired, observed, options, laterTargets = []) => {
 	const assessment = assessChange(desired, observed, options, laterTargets);
 	return (refusalOfImpossibleChange(assessment) ??
-		(0,rollout/* refusalOfPause */.O_)(assessment.limit.findings) ?? // `stop-after` cannot pause this change.
+		(0,change_rollout/* refusalOfPause */.O_)(assessment.limit.findings) ?? // `stop-after` cannot pause this change.
 		(0,blocked/* blockedIfAny */.mV)('the hosts are not ready for this change', assessment.readiness.findings) ??
 		planQuorumRepair(assessment) ??
 		refusalOfRelease(assessment) ??
@@ -2699,7 +2699,7 @@ const assessChange = (desired, observed, { now, moved: readdressedMembers = [] }
 	const releases = (0,release_upgrade/* laterReleases */.$A)(desired, laterTargets);
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
 	const allChanges = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved: readdressedMembers }));
-	const { changes: withinLimit, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, allChanges, releases);
+	const { changes: withinLimit, ...limit } = (0,change_rollout/* limitRollout */.xU)(desired, observed, allChanges, releases);
 	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, withinLimit);
 	const restarting = changes.filter(({ restartCauses }) => restartCauses.size > 0);
 	const quorumCheck = (0,quorum/* checkQuorum */.eh)(desired, observed, changes, restarting);
@@ -2817,7 +2817,7 @@ const planAllowedChange = (assessment) => {
 		upgrade,
 		rollout,
 		enablesDowngrade: enablesDowngrade(assessment),
-		skipsVerify: false,
+		skipsVerify: assessment.raftSnapshots.postponed?.some(change_rollout/* changesUrls */.El) === true,
 	});
 	const units = changes.map(({ unit }) => unit);
 	const common = {
@@ -3315,6 +3315,7 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 __webpack_require__.d(__webpack_exports__, {
+El: function() { return /* binding */ changesUrls; },
 O_: function() { return /* binding */ refusalOfPause; },
 nx: function() { return /* binding */ refusalIfStepCannotPause; },
 xU: function() { return /* binding */ limitRollout; },
@@ -14254,6 +14255,14 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 		rows: storedMemberLists.filter((stored) => !withCompleteList.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
 	};
 };
+const RAFT_CHANGING_STAGES = [
+	'save-snapshots',
+	'late-save-snapshots',
+	'enable-downgrade',
+	'take-out',
+	'join',
+	'remove',
+];
 const hostAfter = ({ unconfirmed, hasDowngradeMarker, raftMembers, ...host }, work) => {
 	const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
 	const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
@@ -14265,7 +14274,9 @@ const hostAfter = ({ unconfirmed, hasDowngradeMarker, raftMembers, ...host }, wo
 		const prepared = { ...(setup.installation ? withRelease(host, work) : host), ...setup.predictedFacts };
 		return withNewProcess(withDataAndEnabled(prepared, work), work);
 	}
+	const keepsRaft = !isIn(...STARTING_STAGES) && (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(work.stages, ...RAFT_CHANGING_STAGES).length === 0;
 	const effects = [
+		[keepsRaft, (same) => ({ ...same, ...(raftMembers && { raftMembers }) })],
 		[isIn('resume', 'revert-leftovers', ...STARTING_STAGES), withoutRecordedDependents],
 		[host.unfinishedTurns !== undefined, withoutEndedTurns],
 		[restartCauses.includes('layout'), withNewLayout],
@@ -16450,4 +16461,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7ab1172a1f0f64c4fc05e8130f642289fbe3734c1ced79c0d4f36a2034cf51cd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c065bc065c534e7792ce14889bf24157e9a5a66cc2624eb2bf33aaf34390c65c') throw new Error('etcd-deploy was updated during this run; run it again');

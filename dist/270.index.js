@@ -29966,6 +29966,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 		return { ...unlimited, findings };
 	return {
 		...unlimited,
+		postponed: restarted.filter((change) => !first.includes(change)),
 		changes: changes.map((change) => first.includes(change) ? change : { ...change, restartCauses: new Map(), unitFiles: [] }),
 		notes: [
 			`the others are restarted once all members ${completesUpgrade ? 'run 3.6' : 'are up'} and have saved a raft snapshot`,
@@ -45561,4 +45562,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7ab1172a1f0f64c4fc05e8130f642289fbe3734c1ced79c0d4f36a2034cf51cd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c065bc065c534e7792ce14889bf24157e9a5a66cc2624eb2bf33aaf34390c65c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12524,4 +12524,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7ab1172a1f0f64c4fc05e8130f642289fbe3734c1ced79c0d4f36a2034cf51cd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c065bc065c534e7792ce14889bf24157e9a5a66cc2624eb2bf33aaf34390c65c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,10 +3,12 @@ import { rollingRestartTask } from '../../../src/apply/tasks.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
+import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { planJson } from '../../../src/report/json.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { runs, statuses } from '../change/fixtures.js'
 import { advice, expectWording } from '../findings.js'
 import * as w from '../fixtures.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy } from './fixtures.js'
@@ -67,6 +69,29 @@ describe('members whose addresses have changed', () => {
     expect(rolled?.items).toMatchObject(
       names.map((member) => ({ member, parts: expect.arrayContaining(['address']) as string[] })),
     )
+  })
+
+  describe('while a paused upgrade keeps one from restarting', () => {
+    const versions = [w.desired.release.version, '3.5.33', '3.5.33']
+    const now = raftMembersOf(rows)
+    const raftMembers = { snapshot: { raft: { voters: ['c'], learners: [] }, listed: now }, now }
+    const { hosts, cluster, ...rest } = observedAfterMove([0, 1, 2], false)
+    const paused: Observed = {
+      ...rest,
+      hosts: hosts.map((host, at) => ({
+        ...host,
+        ...runs(versions[at]!)(host),
+        ...(at === 0 && { raftMembers }),
+      })),
+      cluster: { ...cluster!, statuses: statuses(0, versions) },
+      upgrade: { v2: w.names.map((member) => ({ member, kind: 'none', reason: '' })) },
+    }
+
+    it('are not checked at the new addresses before that one has moved too', () => {
+      const stages = toldBy(planOf(paused, covering))
+      expect(stages).toEqual(expect.arrayContaining(['roll: 2 3', 'late-save-snapshots: 1 2 3']))
+      expect(stages.join()).not.toContain('verify')
+    })
   })
 
   it('move before the others get new certificates, whose verification connects to every member', () => {

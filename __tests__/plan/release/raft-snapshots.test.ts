@@ -10,8 +10,13 @@ import { checkTrust } from '../../../src/plan/certificates/trust.js'
 import { memberChange } from '../../../src/plan/change/member.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
-import { snapshotObstacle, limitChangesUntilRaftSnapshots } from '../../../src/plan/release/raft-snapshots.js'
+import {
+  raftSnapshotsNeeded,
+  snapshotObstacle,
+  limitChangesUntilRaftSnapshots,
+} from '../../../src/plan/release/raft-snapshots.js'
 import { membersIn } from '../../../src/plan/stage.js'
+import { predictObservedAfter } from '../../../src/plan/steps/forecast.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { planOf as planForPlainCluster } from '../adopted/plain-cluster.js'
 import { running } from '../change/fixtures.js'
@@ -180,7 +185,7 @@ describe('a paused upgrade whose first member would restart with an outdated mem
     upgrade: { v2: w.names.map((member) => ({ member, kind: 'none', reason: '' })) },
   }
   const inVersion = (version: string) => ({ release: { ...w.desired.release, version } })
-  const MOVE = { layout: { ...w.desired.layout, dataDir: '/data/etcd' }, moveData: true }
+  const MOVE: Partial<Desired> = { layout: { ...w.desired.layout, dataDir: '/data/etcd' }, moveData: true }
   const COMPLETE = { version: NEW_VERSION, 'stop-after': '' }
 
   it.each<[string, Partial<Desired>, AdvisedRun]>([
@@ -188,6 +193,14 @@ describe('a paused upgrade whose first member would restart with an outdated mem
     ['a data move', MOVE, { set: COMPLETE, asBefore: ['data-dir', 'wal-dir'], isFirst: true }],
   ])('refuses %s, and advises completing the upgrade', (_, inputs, advice) => {
     expect(findingsOf(planOf(paused, inputs))).toMatchObject([{ kind: 'raft-snapshots-needed', advice }])
+  })
+
+  it('expects that risk to outlast a renewal, so that a later step is refused before the first begins', () => {
+    const certificates = { ...w.desired.certificates, sans: ['db.example.com'] }
+    const { plan, target } = planRun({ ...w.desired, certificates, ...inVersion('') }, paused, { now: w.now })
+    expect(toldBy(plan)).toContain('certificates: 2 3 1')
+    const after = predictObservedAfter({ ...paused, cluster: paused.cluster! }, { ...readyOf(plan), target })
+    expect(raftSnapshotsNeeded(after)?.atRisk).toEqual(w.names.slice(0, 1))
   })
 
   it('refuses the restart operation, and advises completing the upgrade', () => {
@@ -199,9 +212,9 @@ describe('a paused upgrade whose first member would restart with an outdated mem
 
   it('restarts that member only after the others are upgraded and all have saved a snapshot', () => {
     const order = allStages(readyOf(planOf(paused, RESTARTS)))
-      .filter(({ kind }) => /^roll$|save-snapshots/.test(kind))
-      .map(({ kind, items }) => (kind === 'roll' ? items.map(({ member }) => member).toSorted() : 'save'))
-    expect(order).toEqual([w.names.slice(1), 'save', w.names.slice(0, 1)])
+      .filter(({ kind }) => /^roll$|save-snapshots|verify/.test(kind))
+      .map(({ kind, items }) => (kind === 'roll' ? items.map(({ member }) => member).toSorted() : kind))
+    expect(order).toEqual([w.names.slice(1), 'late-save-snapshots', 'verify', w.names.slice(0, 1), 'verify'])
   })
 
   it('lets that member go back to the old version', () => {

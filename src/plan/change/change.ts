@@ -62,7 +62,7 @@ import { knownChangesFor } from '../warnings/known-changes.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { type ChangeContext, memberChange } from './member.js'
 import { checkReadiness, checkQuorum, type QuorumCheck, type Readiness } from './quorum.js'
-import { type LimitedChanges, limitRollout, refusalOfPause } from './rollout.js'
+import { changesUrls, type LimitedChanges, limitRollout, refusalOfPause } from './rollout.js'
 import { summariseChange } from './summary.js'
 
 /**
@@ -324,7 +324,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
     upgrade,
     rollout,
     enablesDowngrade: enablesDowngrade(assessment),
-    skipsVerify: false,
+    skipsVerify: assessment.raftSnapshots.postponed?.some(changesUrls) === true,
   })
   const units = changes.map(({ unit }) => unit)
   const common = {

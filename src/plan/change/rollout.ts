@@ -180,7 +180,7 @@ const cannotPauseFindings = (
 }
 
 /** The health checks use the requested URLs, at which a member that is held back would not answer. */
-const changesUrls = ({ member, host, restartCauses }: MemberChange): boolean =>
+export const changesUrls = ({ member, host, restartCauses }: MemberChange): boolean =>
   restartCauses.has('address') ||
   (restartCauses.has('unit') && atAddressIn(serviceSettings(host), member).clientUrl !== member.clientUrl)
 

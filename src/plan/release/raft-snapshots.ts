@@ -187,6 +187,8 @@ export const outdatedListRiskFindings = (
 export interface SnapshotLimitedChanges {
   /** The changes that may be made now. */
   readonly changes: readonly MemberChange[]
+  /** The changes that are left to a later step. */
+  readonly postponed?: readonly MemberChange[]
   /** Reasons why no member may be restarted. */
   readonly findings: readonly Finding[]
   readonly notes: readonly string[]
@@ -223,6 +225,7 @@ export const limitChangesUntilRaftSnapshots = (
   if (first.length === 0) return { ...unlimited, findings }
   return {
     ...unlimited,
+    postponed: restarted.filter((change) => !first.includes(change)),
     changes: changes.map((change) =>
       first.includes(change) ? change : { ...change, restartCauses: new Map(), unitFiles: [] },
     ),

@@ -234,6 +234,16 @@ interface HostWork extends StepWork {
 
 type Effect = (host: HostObserved, work: HostWork) => HostObserved
 
+/** After these stages, only the hosts can show which members are in each raft snapshot. */
+const RAFT_CHANGING_STAGES: readonly StageKind[] = [
+  'save-snapshots',
+  'late-save-snapshots',
+  'enable-downgrade',
+  'take-out',
+  'join',
+  'remove',
+]
+
 /** Predicts a host's facts after a step, from the stages that work on it. */
 const hostAfter = (
   { unconfirmed, hasDowngradeMarker, raftMembers, ...host }: HostObserved,
@@ -250,7 +260,9 @@ const hostAfter = (
     const prepared = { ...(setup.installation ? withRelease(host, work) : host), ...setup.predictedFacts }
     return withNewProcess(withDataAndEnabled(prepared, work), work)
   }
+  const keepsRaft = !isIn(...STARTING_STAGES) && membersIn(work.stages, ...RAFT_CHANGING_STAGES).length === 0
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
+    [keepsRaft, (same) => ({ ...same, ...(raftMembers && { raftMembers }) })],
     [isIn('resume', 'revert-leftovers', ...STARTING_STAGES), withoutRecordedDependents],
     [host.unfinishedTurns !== undefined, withoutEndedTurns],
     [restartCauses.includes('layout'), withNewLayout],
