@@ -29908,12 +29908,13 @@ const snapshotObstacle = (desired, observed) => {
 	}
 	const otherMinors = statuses.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version));
 	if (otherMinors.length > 0) {
+		const newest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .highestVersion */ .t)(statuses.map(({ version }) => version));
 		return {
 			kind: 'mixed-minors',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...otherMinors.map(({ member }) => member)),
 			problem: 'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
-			next: 'complete the upgrade first',
-			advice: { set: { version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .highestVersion */ .t)(statuses.map(({ version }) => version)), 'stop-after': '' } },
+			next: `complete the upgrade to ${newest} first`,
+			advice: { set: { version: newest, 'stop-after': '' } },
 		};
 	}
 	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_8__/* .enabledDowngradeFindings */ .V7)(observed)[0];
@@ -29960,7 +29961,11 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	if (findings.length === 0)
 		return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] };
 	const older = changes.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version));
-	const completesUpgrade = obstacle.kind === 'mixed-minors' && older.every(({ member }) => names.includes(member.name));
+	// A rolling restart ends only when every member runs the requested release, so the others must have it.
+	const completesUpgrade = obstacle.kind === 'mixed-minors' &&
+		changes.every((change) => older.includes(change)
+			? names.includes(change.member.name)
+			: change.version === desired.release.version);
 	const first = completesUpgrade ? older : restarted.filter(({ down }) => down);
 	if (first.length === 0)
 		return { ...unlimited, findings };
@@ -45562,4 +45567,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c065bc065c534e7792ce14889bf24157e9a5a66cc2624eb2bf33aaf34390c65c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aa9cbc0be772f312765f13b61e37b7956add92869ac99f7a20c2bbab7eaa38fb') throw new Error('etcd-deploy was updated during this run; run it again');

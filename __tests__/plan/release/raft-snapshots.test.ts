@@ -190,6 +190,7 @@ describe('a paused upgrade whose first member would restart with an outdated mem
 
   it.each<[string, Partial<Desired>, AdvisedRun]>([
     ['a setting without version', { ...RESTARTS, ...inVersion('') }, { set: COMPLETE }],
+    ['a later patch release', inVersion('3.6.99'), { set: COMPLETE }],
     ['a data move', MOVE, { set: COMPLETE, asBefore: ['data-dir', 'wal-dir'], isFirst: true }],
   ])('refuses %s, and advises completing the upgrade', (_, inputs, advice) => {
     expect(findingsOf(planOf(paused, inputs))).toMatchObject([{ kind: 'raft-snapshots-needed', advice }])

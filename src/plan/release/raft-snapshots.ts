@@ -113,13 +113,14 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
   }
   const otherMinors = statuses.filter(({ version }) => !hasStaleRaftBug(version))
   if (otherMinors.length > 0) {
+    const newest = highestVersion(statuses.map(({ version }) => version))!
     return {
       kind: 'mixed-minors',
       about: aboutMembers(...otherMinors.map(({ member }) => member)),
       problem:
         'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
-      next: 'complete the upgrade first',
-      advice: { set: { version: highestVersion(statuses.map(({ version }) => version))!, 'stop-after': '' } },
+      next: `complete the upgrade to ${newest} first`,
+      advice: { set: { version: newest, 'stop-after': '' } },
     }
   }
   return enabledDowngradeFindings(observed)[0]
@@ -219,8 +220,14 @@ export const limitChangesUntilRaftSnapshots = (
   const findings = outdatedListRiskFindings(desired, observed, names)
   if (findings.length === 0) return { ...unlimited, warnings: [describeSnapshotObstacle(need, obstacle)] }
   const older = changes.filter(({ version }) => !hasStaleRaftBug(version))
+  // A rolling restart ends only when every member runs the requested release, so the others must have it.
   const completesUpgrade =
-    obstacle.kind === 'mixed-minors' && older.every(({ member }) => names.includes(member.name))
+    obstacle.kind === 'mixed-minors' &&
+    changes.every((change) =>
+      older.includes(change)
+        ? names.includes(change.member.name)
+        : change.version === desired.release.version,
+    )
   const first = completesUpgrade ? older : restarted.filter(({ down }) => down)
   if (first.length === 0) return { ...unlimited, findings }
   return {
