@@ -162,8 +162,8 @@ export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean
   raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
 
 /**
- * Reports that starting these running members again on 3.6 would bring back an old member list. Every plan that
- * restarts members must ask this. `firstRun` turns the advised deploy into a run before the refused one.
+ * Reports that starting these running members again on 3.6 would bring back an old member list. Every plan
+ * that restarts members must ask this. `firstRun` turns the advised deploy into a run before the refused one.
  */
 export const outdatedListRiskFindings = (
   desired: Desired,
